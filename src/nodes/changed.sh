@@ -45,7 +45,7 @@ done < <(git diff --name-only "$base" HEAD -- golden templates src/nodes src/kub
 commit=$(git rev-parse --short=7 HEAD)
 chosen=${systems[$((16#$commit % ${#systems[@]}))]}
 : "${starts[$chosen]:="chosen by commit $commit"}"
-names='Applications*,Backup*,End*,Frameworks*,Ipv6*,Refusals*,Operations*,Development*,Secrets*,Securing*,Doctor*,Durability*,EffectiveSettings*,Isolation*,ManyTopics*,LoadBalancer*,LostNode*,Mistakes*,NodeSpread*,OpenShift*,MovingData*,ScaleDown*,GitOps*,CertManager*,Prometheus*,Tenant*,Upgrade*,Interruptions*,Rebuild*,Rotations*,SecurityPhases*,Loaded*,Shop*,SlowCatchUp*,ConnectionLimit*,ServerBenchmark*,Topologies*'
+names='Applications*,Backup*,End*,Frameworks*,Ipv6*,Refusals*,Operations*,Development*,Secrets*,Securing*,Doctor*,Durability*,EffectiveSettings*,Isolation*,ManyTopics*,LoadBalancer*,LostNode*,Mistakes*,NodeSpread*,OpenShift*,MovingData*,ScaleDown*,GitOps*,Promotion*,CertManager*,Prometheus*,Tenant*,Upgrade*,Interruptions*,Rebuild*,Rotations*,SecurityPhases*,Loaded*,Shop*,SlowCatchUp*,ConnectionLimit*,ServerBenchmark*,Topologies*'
 for system in "${systems[@]}"; do
   if [ -n "${starts[$system]:-}" ]; then
     echo "real servers: $system starts: ${starts[$system]}" >&2

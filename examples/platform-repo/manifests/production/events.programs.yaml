@@ -14,7 +14,6 @@ metadata:
     argocd.argoproj.io/sync-options: Prune=false
     kustomize.toolkit.fluxcd.io/prune: disabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/allow.backups: the topics can be rebuilt from the databases
     statefulstack.dev/base-name: events-files
     statefulstack.dev/description: format=1 stack=events system=kafka namespace=data
     statefulstack.dev/environment: production
@@ -191,7 +190,6 @@ metadata:
     statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/allow.backups: the topics can be rebuilt from the databases
     statefulstack.dev/description: format=1 stack=events system=kafka namespace=data
     statefulstack.dev/environment: production
     statefulstack.dev/secure: "true"
@@ -486,7 +484,6 @@ metadata:
     statefulstack.dev/content: programs
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/allow.backups: the topics can be rebuilt from the databases
     statefulstack.dev/description: format=1 stack=events system=kafka namespace=data
     statefulstack.dev/environment: production
     statefulstack.dev/secure: "true"

@@ -9,7 +9,6 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
-    statefulstack.dev/allow.backups: the topics can be rebuilt from the databases
     statefulstack.dev/description: format=1 stack=events system=kafka namespace=data
     statefulstack.dev/environment: production
     statefulstack.dev/secure: "true"
@@ -38,10 +37,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
-    statefulstack.dev/allow.backups: the topics can be rebuilt from the databases
     statefulstack.dev/calls: |
       format=1
-      .allow("backups", "the topics can be rebuilt from the databases")
       .login("mailer")
       .login("mailer", Grant.read("orders"))
       .login("orders")
@@ -90,7 +87,6 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
-    statefulstack.dev/allow.backups: the topics can be rebuilt from the databases
     statefulstack.dev/description: format=1 stack=events system=kafka namespace=data name=events
     statefulstack.dev/environment: production
     statefulstack.dev/secure: "true"
@@ -118,7 +114,6 @@ metadata:
     app.kubernetes.io/version: "4.4.0"
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/allow.backups: the topics can be rebuilt from the databases
     statefulstack.dev/description: format=1 stack=events system=kafka namespace=data name=events domain=cluster.local container=kafka image=kafka volume=data
     statefulstack.dev/environment: production
     statefulstack.dev/secure: "true"
@@ -429,7 +424,6 @@ metadata:
     app.kubernetes.io/name: kafka
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/allow.backups: the topics can be rebuilt from the databases
     statefulstack.dev/description: format=1 stack=events system=kafka namespace=data domain=cluster.local container=certificates image=kafka
     statefulstack.dev/environment: production
     statefulstack.dev/secure: "true"
@@ -531,7 +525,6 @@ metadata:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     kustomize.toolkit.fluxcd.io/force: enabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/allow.backups: the topics can be rebuilt from the databases
     statefulstack.dev/description: format=1 stack=events system=kafka namespace=data domain=cluster.local container=reconcile image=eclipse-temurin
     statefulstack.dev/environment: production
     statefulstack.dev/secure: "true"
@@ -684,7 +677,6 @@ metadata:
     app.kubernetes.io/name: kafka
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/allow.backups: the topics can be rebuilt from the databases
     statefulstack.dev/description: format=1 stack=events system=kafka namespace=data domain=cluster.local container=resync image=eclipse-temurin
     statefulstack.dev/environment: production
     statefulstack.dev/secure: "true"
@@ -839,7 +831,6 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
-    statefulstack.dev/allow.backups: the topics can be rebuilt from the databases
     statefulstack.dev/description: format=1 stack=events system=kafka namespace=data
     statefulstack.dev/environment: production
     statefulstack.dev/secure: "true"
@@ -860,7 +851,6 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
-    statefulstack.dev/allow.backups: the topics can be rebuilt from the databases
     statefulstack.dev/description: format=1 stack=events system=kafka namespace=data
     statefulstack.dev/environment: production
     statefulstack.dev/secure: "true"
@@ -939,7 +929,6 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
-    statefulstack.dev/allow.backups: the topics can be rebuilt from the databases
     statefulstack.dev/description: format=1 stack=events system=kafka namespace=data
     statefulstack.dev/environment: production
     statefulstack.dev/secure: "true"

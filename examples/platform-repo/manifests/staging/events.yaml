@@ -9,7 +9,6 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
-    statefulstack.dev/allow.backups: the topics can be rebuilt from the databases
     statefulstack.dev/description: format=1 stack=events system=kafka namespace=data
     statefulstack.dev/environment: staging
     statefulstack.dev/secure: "true"
@@ -38,10 +37,8 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
-    statefulstack.dev/allow.backups: the topics can be rebuilt from the databases
     statefulstack.dev/calls: |
       format=1
-      .allow("backups", "the topics can be rebuilt from the databases")
       .login("mailer")
       .login("mailer", Grant.read("orders"))
       .login("orders")
@@ -89,7 +86,6 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
-    statefulstack.dev/allow.backups: the topics can be rebuilt from the databases
     statefulstack.dev/description: format=1 stack=events system=kafka namespace=data name=events
     statefulstack.dev/environment: staging
     statefulstack.dev/secure: "true"
@@ -117,7 +113,6 @@ metadata:
     app.kubernetes.io/version: "4.4.0"
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/allow.backups: the topics can be rebuilt from the databases
     statefulstack.dev/description: format=1 stack=events system=kafka namespace=data name=events domain=cluster.local container=kafka image=kafka volume=data
     statefulstack.dev/environment: staging
     statefulstack.dev/secure: "true"
@@ -428,7 +423,6 @@ metadata:
     app.kubernetes.io/name: kafka
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/allow.backups: the topics can be rebuilt from the databases
     statefulstack.dev/description: format=1 stack=events system=kafka namespace=data domain=cluster.local container=certificates image=kafka
     statefulstack.dev/environment: staging
     statefulstack.dev/secure: "true"
@@ -530,7 +524,6 @@ metadata:
     argocd.argoproj.io/compare-options: IgnoreExtraneous
     kustomize.toolkit.fluxcd.io/force: enabled
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/allow.backups: the topics can be rebuilt from the databases
     statefulstack.dev/description: format=1 stack=events system=kafka namespace=data domain=cluster.local container=reconcile image=eclipse-temurin
     statefulstack.dev/environment: staging
     statefulstack.dev/secure: "true"
@@ -683,7 +676,6 @@ metadata:
     app.kubernetes.io/name: kafka
   annotations:
     kustomize.toolkit.fluxcd.io/substitute: disabled
-    statefulstack.dev/allow.backups: the topics can be rebuilt from the databases
     statefulstack.dev/description: format=1 stack=events system=kafka namespace=data domain=cluster.local container=resync image=eclipse-temurin
     statefulstack.dev/environment: staging
     statefulstack.dev/secure: "true"
@@ -838,7 +830,6 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
-    statefulstack.dev/allow.backups: the topics can be rebuilt from the databases
     statefulstack.dev/description: format=1 stack=events system=kafka namespace=data
     statefulstack.dev/environment: staging
     statefulstack.dev/secure: "true"
@@ -859,7 +850,6 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
-    statefulstack.dev/allow.backups: the topics can be rebuilt from the databases
     statefulstack.dev/description: format=1 stack=events system=kafka namespace=data
     statefulstack.dev/environment: staging
     statefulstack.dev/secure: "true"
@@ -938,7 +928,6 @@ metadata:
     app.kubernetes.io/managed-by: statefulstack
     app.kubernetes.io/name: kafka
   annotations:
-    statefulstack.dev/allow.backups: the topics can be rebuilt from the databases
     statefulstack.dev/description: format=1 stack=events system=kafka namespace=data
     statefulstack.dev/environment: staging
     statefulstack.dev/secure: "true"

@@ -80,7 +80,8 @@ final class GeneratedSecrets {
                 }
                 allSystems.putIfAbsent(model.labels().system(), system);
                 pipeline.documents().forEach(each -> secrets.labelsOfAll.put(each.stackId(), model.labels()));
-                if (model.labels().release() == null && stack.options().setting(CommonOptions.EXTERNAL_SECRETS) != null) {
+                if (model.labels().release() == null
+                        && stack.options().setting(CommonOptions.EXTERNAL_SECRETS) != null) {
                     systems.putIfAbsent(model.labels().system(), system);
                     secrets.labels.put(stack.namespace() + "/" + stack.name(), model.labels());
                 }

@@ -109,7 +109,8 @@ class UsesAliasAndCustomTest {
         assertThatExceptionOfType(InvalidStackException.class)
                 .isThrownBy(() -> variables(MAILER.uses(EVENTS).uses("audit", audit), EVENTS, audit))
                 .withMessageContainingAll(
-                        "secret-name-collides", "audit/events and shop/events both need the Secret events-login-mailer");
+                        "secret-name-collides",
+                        "audit/events and shop/events both need the Secret events-login-mailer");
     }
 
     @Test

@@ -1,5 +1,4 @@
 package dev.statefulstack.change;
-import java.util.Map;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,6 +17,7 @@ import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.Environment;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -49,9 +49,15 @@ class PlanTextTest {
 
     @Test
     void aSecureCustomSystemIsNotSaidToHaveTls() {
-        String yaml = StatefulStack.of("nats").image("nats:2.12.0").user(1000).port("client", 4222).secure().yaml();
+        String yaml = StatefulStack.of("nats")
+                .image("nats:2.12.0")
+                .user(1000)
+                .port("client", 4222)
+                .secure()
+                .yaml();
 
-        assertThat(Changes.between(Snapshot.ofFiles("old", Map.of()), Snapshot.ofText("new.yaml", yaml)).text())
+        assertThat(Changes.between(Snapshot.ofFiles("old", Map.of()), Snapshot.ofText("new.yaml", yaml))
+                        .text())
                 .contains("+ nats")
                 .doesNotContain("TLS");
     }

@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -137,6 +138,8 @@ class OptionPairsTest {
         Stream.of(type.getMethods())
                 .filter(method ->
                         method.getDeclaringClass() != type && !method.getName().matches("image|edit|keepConfigMap"))
+                // Every stack has the getter backup(), but not every one has the option.
+                .filter(method -> method.getReturnType() != Optional.class)
                 .map(Method::getName)
                 .forEach(inherited::add);
         Map<String, Call> calls = new LinkedHashMap<>();

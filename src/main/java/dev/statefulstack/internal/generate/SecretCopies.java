@@ -135,7 +135,8 @@ public final class SecretCopies {
     private boolean isWanted(SecretNeed copy, List<String> servers) {
         return servers.stream().anyMatch(generating::contains)
                 || copy.readers().stream()
-                        .anyMatch(reader -> generating.contains(reader.document().stackId()));
+                        .anyMatch(
+                                reader -> generating.contains(reader.document().stackId()));
     }
 
     private static String serverOf(SecretNeed original) {

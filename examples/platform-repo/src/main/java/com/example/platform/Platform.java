@@ -13,8 +13,7 @@ import java.util.List;
 public final class Platform implements StackProvider {
     static final KafkaStack EVENTS = StatefulStack.kafka("events")
             .namespace("data")
-            .version("4.4.0")
-            .allow("backups", "the topics can be rebuilt from the databases");
+            .version("4.4.0");
 
     static final PostgreSqlStack DB = StatefulStack.postgresql("db").namespace("data").version("18");
 
@@ -31,6 +30,6 @@ public final class Platform implements StackProvider {
                 .context(name)
                 .secure()
                 .backup(Backup.toS3("s3://example-backups/" + name, "s3-keys"))
-                .require("backups", "every stack with data needs a backup", s -> !s.hasData() || s.backup().isPresent());
+                .require("backups", "every database needs a backup", PostgreSqlStack.class, db -> db.backup().isPresent());
     }
 }

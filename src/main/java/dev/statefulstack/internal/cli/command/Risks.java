@@ -61,7 +61,8 @@ final class Risks {
     }
 
     private String index() {
-        return Snapshot.texts(target.folder().toString(), List.of(WrittenFiles.LIST)).getOrDefault(WrittenFiles.LIST, "");
+        return Snapshot.texts(target.folder().toString(), List.of(WrittenFiles.LIST))
+                .getOrDefault(WrittenFiles.LIST, "");
     }
 
     /**
@@ -109,6 +110,8 @@ final class Risks {
             out.append('\n');
         }
         // Environments have objects of the same names, so a command without its context could change the wrong cluster.
-        return out.append(change.inContext(WrittenFiles.context(index(), environment)).procedure()).toString();
+        return out.append(change.inContext(WrittenFiles.context(index(), environment))
+                        .procedure())
+                .toString();
     }
 }

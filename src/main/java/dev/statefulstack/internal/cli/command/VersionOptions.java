@@ -222,8 +222,7 @@ final class VersionOptions {
             });
         }
         String index = place.isEmpty() ? "" : generatedFileList(place);
-        Map<String, List<String>> written =
-                WrittenFiles.byEnvironment(index, WrittenFiles.withRemoved(index, all));
+        Map<String, List<String>> written = WrittenFiles.byEnvironment(index, WrittenFiles.withRemoved(index, all));
         written.entrySet().removeIf(each -> each.getValue().isEmpty() && !all.containsKey(each.getKey()));
         written.keySet().retainAll(selection.among(written.keySet(), "this project"));
         List<Supplier<Comparison>> comparisons = new ArrayList<>();

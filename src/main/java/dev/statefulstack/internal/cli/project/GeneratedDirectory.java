@@ -19,7 +19,8 @@ public final class GeneratedDirectory {
      *
      * @param input the argument of {@code plan} that names the new version, or else the project's directory
      */
-    public static SharedMerge.Directory of(String input, Map<String, ChangeReport> reports) throws UserError, IOException {
+    public static SharedMerge.Directory of(String input, Map<String, ChangeReport> reports)
+            throws UserError, IOException {
         String folder = Snapshot.folder(input);
         Path root = FileNames.path(folder).toAbsolutePath().normalize();
         if (Index.text(root).isEmpty()) {

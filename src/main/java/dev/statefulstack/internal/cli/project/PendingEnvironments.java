@@ -114,8 +114,7 @@ final class PendingEnvironments {
         List<String> changed = new ArrayList<>();
         for (Map.Entry<String, Supplier<String>> file : output.different().entrySet()) {
             String there = folder.read(file.getKey()).map(SourceText::lenient).orElse("");
-            if (!there.contains("\r\n")
-                    || !withLf(there).equals(file.getValue().get())) {
+            if (!there.contains("\r\n") || !withLf(there).equals(file.getValue().get())) {
                 changed.add(file.getKey());
             }
         }

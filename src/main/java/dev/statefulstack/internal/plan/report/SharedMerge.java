@@ -25,8 +25,9 @@ import org.jspecify.annotations.Nullable;
  * @param apply the command that does all of it; empty if there is none, or if nothing is paused
  */
 public record SharedMerge(int environments, boolean isApplicable, String apply, List<SharedStep> steps) {
-    static final String APPLY = "This command does all of it, in the order of its flags: put the least critical environment first."
-            + " Run it on the branch, and merge only when it asks:";
+    static final String APPLY =
+            "This command does all of it, in the order of its flags: put the least critical environment first."
+                    + " Run it on the branch, and merge only when it asks:";
 
     /**
      * A step for several environments.

@@ -258,8 +258,8 @@ public class PromotionTest {
     @ParameterizedTest
     @CsvSource({"stack, eu/old", "resource, eu/old", "resource, old"})
     void aRemovedEnvironmentIsDeletedInItsOwnContext(String layout, String removed) {
-        Environment eu = Environment.of("eu", StatefulStack.etcd("db").namespace("eu"))
-                .context("eu");
+        Environment eu =
+                Environment.of("eu", StatefulStack.etcd("db").namespace("eu")).context("eu");
         declared = List.of(eu, environment(removed, "1Gi"));
         run(0, GENERATE + " --layout=" + layout);
         declared = List.of(eu);

@@ -223,7 +223,10 @@ class ExternalSecretsTest {
         assertThat(ofClient).doesNotContain("kind: Password");
         assertThat(Environment.join(
                                 "staging",
-                                List.of(server, client, Environment.of("staging", KAFKA).externalSecrets()))
+                                List.of(
+                                        server,
+                                        client,
+                                        Environment.of("staging", KAFKA).externalSecrets()))
                         .yaml())
                 .doesNotContain("SecretStore");
     }
