@@ -5,6 +5,7 @@ import dev.statefulstack.change.Effect;
 import dev.statefulstack.change.Snapshot;
 import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.change.Verdict;
+import dev.statefulstack.internal.cli.project.EnvironmentDirectories;
 import dev.statefulstack.internal.cli.project.Layout;
 import dev.statefulstack.internal.cli.project.Project;
 import dev.statefulstack.internal.cli.project.WrittenFiles;
@@ -61,8 +62,7 @@ final class Risks {
     }
 
     private String index() {
-        return Snapshot.texts(target.folder().toString(), List.of(WrittenFiles.LIST))
-                .getOrDefault(WrittenFiles.LIST, "");
+        return EnvironmentDirectories.index(target.folder().toString());
     }
 
     /**

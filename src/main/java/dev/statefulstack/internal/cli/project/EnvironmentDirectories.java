@@ -45,7 +45,8 @@ public final class EnvironmentDirectories {
         return new EnvironmentDirectories(place, index, Snapshot.texts(place, IndexText.names(index)));
     }
 
-    private static String index(String place) {
+    /** Returns the text of the index of a directory, which may be in a Git revision; empty if it has none. */
+    public static String index(String place) {
         return Snapshot.texts(place, List.of(Index.FILE)).getOrDefault(Index.FILE, "");
     }
 
