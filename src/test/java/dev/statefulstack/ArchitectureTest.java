@@ -67,6 +67,7 @@ class ArchitectureTest {
             internal.stored
             lint internal.lint
             internal.importer
+            internal.compose
             internal.systems.SYSTEM.plan
             internal.systems.SYSTEM.ops
             internal.systems.SYSTEM.importer
@@ -91,6 +92,7 @@ class ArchitectureTest {
             internal.ops.apply
             internal.ops.status
             internal.ops.shell
+            internal.compose.project
             script internal.cli.script
             internal.cli.project
             internal.cli.command

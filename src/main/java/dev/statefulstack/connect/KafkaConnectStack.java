@@ -293,7 +293,7 @@ public final class KafkaConnectStack extends WorkerBase<KafkaConnectStack> {
 
     @Override
     protected DevelopmentShape development(DevelopmentShape shape) {
-        return shape.size("768Mi");
+        return Mirror.neverLocally(shape.size("768Mi"));
     }
 
     @Override

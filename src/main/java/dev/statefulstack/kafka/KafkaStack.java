@@ -851,9 +851,15 @@ public final class KafkaStack extends ServerBase<KafkaStack> {
                 .resetKeys(
                         KafkaOptions.CONFIG,
                         ".*\\.(replication\\.factor|min\\.isr)|log\\.retention\\.bytes|log\\.cleaner\\.dedupe\\.buffer\\.size")
+                .resetLocally(
+                        KafkaOptions.EXTERNAL,
+                        KafkaOptions.EXTERNAL_PORT,
+                        KafkaOptions.EXTERNAL_CERTIFICATES,
+                        KafkaOptions.METRICS,
+                        KafkaOptions.CONSUMER_LAG)
                 .set(KafkaOptions.SMALL_TOPICS, true)
                 .allow("kafka-single-node");
-        ExternalSettings external = shape.options().find(KafkaOptions.EXTERNAL);
+        ExternalSettings external = small.options().find(KafkaOptions.EXTERNAL);
         // A client on the host reaches the only broker through a forwarded port.
         return external != null && "localhost".equals(external.host())
                 ? small.allow("kafka-advertised-not-own")

@@ -2,6 +2,7 @@ package dev.statefulstack.stack;
 
 import com.google.errorprone.annotations.CheckReturnValue;
 import dev.statefulstack.internal.Internal;
+import dev.statefulstack.internal.generate.RemoteServer;
 import dev.statefulstack.internal.generate.options.CallSite;
 import dev.statefulstack.internal.generate.options.CommonOptions;
 import dev.statefulstack.internal.generate.options.KeyValue;
@@ -9,6 +10,7 @@ import dev.statefulstack.internal.generate.options.Option;
 import dev.statefulstack.internal.generate.options.Options;
 import dev.statefulstack.internal.generate.options.Setting;
 import dev.statefulstack.plan.Env;
+import java.util.function.Predicate;
 
 /**
  * The options of a stack in a {@linkplain Environment#development() development environment}. It starts with one replica, and each
@@ -47,7 +49,21 @@ public final class DevelopmentShape {
                         CommonOptions.BACKUP,
                         CommonOptions.HELPER_RESOURCES,
                         LoadBalancer.OPTION,
-                        LoadBalancer.OF_POOLER);
+                        LoadBalancer.OF_POOLER)
+                // A company's rules are for its clusters, and the rest needs Kubernetes or a controller in it.
+                .resetLocally(
+                        CommonOptions.REQUIRE,
+                        CommonOptions.MONITORING,
+                        CommonOptions.ISSUER,
+                        CommonOptions.RELEASE,
+                        CommonOptions.STARTS_EMPTY,
+                        CommonOptions.STOPPED,
+                        CommonOptions.PULL_SECRET,
+                        CommonOptions.SERVICE_ACCOUNT,
+                        CommonOptions.OPEN_SHIFT,
+                        CommonOptions.IPV6)
+                .neverLocally(CommonOptions.RESTORE, _ -> true)
+                .neverLocally(RemoteServer.OPTION, _ -> true);
         return stack.copy(stack.development(shared).options);
     }
 
@@ -79,6 +95,29 @@ public final class DevelopmentShape {
             kept = kept.without(option);
         }
         return with(kept);
+    }
+
+    /** Removes all values of these options if the stack runs in Compose. */
+    public DevelopmentShape resetLocally(Option<?>... unwanted) {
+        return isLocal() ? reset(unwanted) : this;
+    }
+
+    /** If the stack runs in Compose, removes the calls that would reach a real store or cluster. Each gets a finding. */
+    public <T> DevelopmentShape neverLocally(Option<T> option, Predicate<T> matches) {
+        if (!isLocal()) {
+            return this;
+        }
+        Options kept = options;
+        for (Setting<T> call : options.given(option)) {
+            if (matches.test(call.get())) {
+                kept = kept.withoutCalls(option, call::equals).note(CommonOptions.NOT_RUN_LOCALLY, call);
+            }
+        }
+        return with(kept);
+    }
+
+    private boolean isLocal() {
+        return options.find(CommonOptions.LOCAL) != null;
     }
 
     /** Removes the calls of an option, such as {@code config}, whose first argument matches the regular expression. */

@@ -305,6 +305,7 @@ public final class ValkeyStack extends SystemStackBase<ValkeyStack>
     protected DevelopmentShape development(DevelopmentShape shape) {
         return shape.size("256Mi")
                 .reset(ValkeyOptions.PROXY)
+                .resetLocally(ValkeyOptions.METRICS)
                 .resetKeys(
                         ValkeyOptions.CONFIG,
                         "maxmemory|maxclients|client-output-buffer-limit|min-(replicas|slaves)-to-write|repl-backlog-size");

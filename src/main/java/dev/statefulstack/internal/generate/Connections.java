@@ -16,7 +16,9 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -114,6 +116,20 @@ public final class Connections {
             });
         }
         return env;
+    }
+
+    /**
+     * Returns the framework's property that a variable sets; empty without a framework. A variable's name has lost the dashes of the
+     * property, so only the properties of connections get theirs back.
+     */
+    public Optional<String> property(String variable) {
+        return Optional.ofNullable(framework)
+                .map(used -> all.stream()
+                        .flatMap(each -> each.properties().getOrDefault(used, Collections.emptyMap()).keySet().stream())
+                        .filter(property ->
+                                used.canonical(used.variable(property)).equals(used.canonical(variable)))
+                        .findFirst()
+                        .orElse(variable.replace('_', '.').toLowerCase(Locale.ROOT)));
     }
 
     private Set<String> ownProperties(Framework used) {

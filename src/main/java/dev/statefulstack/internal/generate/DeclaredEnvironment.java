@@ -5,6 +5,7 @@ import dev.statefulstack.internal.generate.options.CommonOptions;
 import dev.statefulstack.internal.generate.options.Option;
 import dev.statefulstack.internal.generate.options.Options;
 import dev.statefulstack.internal.generate.options.Setting;
+import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.Environments;
 import dev.statefulstack.stack.StackBase;
@@ -65,8 +66,22 @@ public record DeclaredEnvironment(String name, List<AnyStack> stacks, Options sh
         return options.addAll(call.option(), List.of(call));
     }
 
+    /** Returns the development environment that Compose runs. Of the custom objects, it keeps the ConfigMaps, which pods may read. */
+    public DeclaredEnvironment local() {
+        Options local = Options.shared()
+                .set(CommonOptions.DEVELOPMENT, true, shared.creationSite())
+                .orElse(CommonOptions.LOCAL, true);
+        return new DeclaredEnvironment(
+                name,
+                stacks.stream().map(stack -> Environments.within(stack, shared)).toList(),
+                local,
+                placedObjects().stream()
+                        .filter(object -> Nodes.text(object.root(), "kind").equals("ConfigMap"))
+                        .toList());
+    }
+
     /** Returns one environment in which the stacks of each of these keep their own settings. */
-    static DeclaredEnvironment sideBySide(String name, List<DeclaredEnvironment> environments) {
+    public static DeclaredEnvironment sideBySide(String name, List<DeclaredEnvironment> environments) {
         if (environments.size() == 1) {
             return environments.getFirst();
         }

@@ -96,7 +96,7 @@ public final class Document {
     }
 
     /** Returns the same object with other content. */
-    Document withRoot(MapNode other) {
+    public Document withRoot(MapNode other) {
         Document copy = new Document(other, origin, namespace, kustomized, appliedBy);
         return report == null ? copy : copy.reportingTo(report);
     }

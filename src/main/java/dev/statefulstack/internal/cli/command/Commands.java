@@ -43,6 +43,7 @@ public final class Commands {
             RequirementsCommand.class,
             ImagesCommand.class,
             PatchCommand.class,
+            ComposeCommand.class,
             PlanCommand.class,
             ApplyCommand.class,
             SwitchoverCommand.class,

@@ -2,6 +2,7 @@ package dev.statefulstack.internal.cli.project;
 
 import dev.statefulstack.check.Finding;
 import dev.statefulstack.internal.cli.script.UserError;
+import dev.statefulstack.internal.generate.DeclaredEnvironment;
 import dev.statefulstack.stack.Environments;
 import dev.statefulstack.stack.StackGroup;
 import java.util.ArrayList;
@@ -17,11 +18,22 @@ final class PlannedEnvironment {
     private final List<Planned> stacks = new ArrayList<>();
     private final List<Finding> errors = new ArrayList<>();
 
+    private final List<DeclaredEnvironment> declarations = new ArrayList<>();
+
     /** The first script that emits each named environment. */
     private final Map<String, String> scriptsByName = new LinkedHashMap<>();
 
     void add(Planned stack) {
         stacks.add(stack);
+    }
+
+    void addDeclaration(DeclaredEnvironment declared) {
+        declarations.add(declared);
+    }
+
+    /** Returns its stacks before any settings are applied. */
+    DeclaredEnvironment declared(String name) {
+        return DeclaredEnvironment.sideBySide(name, declarations);
     }
 
     /** Adds the stacks that a script emitted, which are already checked. */

@@ -4,6 +4,7 @@ import dev.statefulstack.check.Finding;
 import dev.statefulstack.internal.cli.script.UserError;
 import dev.statefulstack.internal.findings.Counts;
 import dev.statefulstack.internal.findings.Printable;
+import dev.statefulstack.internal.generate.DeclaredEnvironment;
 import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.manifest.PodPatch;
 import dev.statefulstack.internal.text.files.OutputFolder;
@@ -27,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Generates, checks and prints the manifests of a project. */
 public final class Project {
@@ -260,6 +262,27 @@ public final class Project {
                             : "select one:\n    " + String.join("\n    ", choices)));
         }
         return PodPatch.of(matching.getFirst(), tool, container);
+    }
+
+    /**
+     * Returns the declarations of one environment.
+     *
+     * @throws UserError unless the selection, or else the project, has exactly one
+     */
+    public DeclaredEnvironment declared(List<String> environments) throws UserError, IOException {
+        Map<String, PlannedEnvironment> planned = planned(environments);
+        Set<String> names = new EnvironmentSelection(environments).among(planned.keySet(), "this project");
+        if (names.size() != 1) {
+            throw UserError.wrong(
+                    names.isEmpty()
+                            ? "there is nothing to run\n  fix: compile the project, and make its providers public"
+                            : "only one environment can run\n  fix: select one:\n    "
+                                    + names.stream()
+                                            .map(name -> EnvironmentSelection.options(List.of(name)))
+                                            .collect(Collectors.joining("\n    ")));
+        }
+        String name = names.iterator().next();
+        return Objects.requireNonNull(planned.get(name)).declared(name);
     }
 
     private Map<String, PlannedEnvironment> planned(List<String> environments) throws UserError, IOException {

@@ -101,6 +101,7 @@ public record StackSources(
                 .toList();
         for (int i = 0; i < joined.size(); i++) {
             PlannedEnvironment group = group(groups, joined.get(i).directory());
+            group.addDeclaration(joined.get(i).declared());
             StackGroup built = joined.get(i).built();
             if (built != null) {
                 group.addAll(built, joined.get(i).definition().source());

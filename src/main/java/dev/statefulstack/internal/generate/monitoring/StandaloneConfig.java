@@ -3,10 +3,8 @@ package dev.statefulstack.internal.generate.monitoring;
 import dev.statefulstack.internal.model.ConfigData;
 import dev.statefulstack.internal.model.Monitor;
 import dev.statefulstack.internal.model.StackModel;
-import dev.statefulstack.internal.text.tree.ListNode;
 import dev.statefulstack.internal.text.tree.MapNode;
-import dev.statefulstack.internal.text.tree.Node;
-import dev.statefulstack.internal.text.tree.ScalarNode;
+import dev.statefulstack.internal.text.tree.Trees;
 import dev.statefulstack.internal.text.yaml.Json;
 import dev.statefulstack.internal.text.yaml.YamlWriter;
 import java.util.ArrayList;
@@ -68,20 +66,6 @@ final class StandaloneConfig {
     }
 
     private static String text(String key, List<Object> items) {
-        return YamlWriter.write(List.of(new MapNode(List.of(new MapNode.Entry(key, node(items))))));
-    }
-
-    private static Node node(@Nullable Object value) {
-        if (value instanceof Map<?, ?> map) {
-            List<MapNode.Entry> entries = new ArrayList<>();
-            map.forEach((key, each) -> entries.add(new MapNode.Entry(String.valueOf(key), node(each))));
-            return new MapNode(entries);
-        }
-        if (value instanceof Boolean flag) {
-            return ScalarNode.bool(flag);
-        }
-        return value instanceof List<?> list
-                ? new ListNode(list.stream().map(StandaloneConfig::node).toList())
-                : ScalarNode.string(String.valueOf(value));
+        return YamlWriter.write(List.of(new MapNode(List.of(new MapNode.Entry(key, Trees.of(items))))));
     }
 }

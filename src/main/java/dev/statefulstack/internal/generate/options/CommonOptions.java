@@ -135,6 +135,12 @@ public final class CommonOptions {
     /** The stack as it was before {@code DevelopmentShape} shrank it. */
     public static final Option<StackBase<?>> FULL_SIZE = Option.of("development");
 
+    /** Marks a stack of a development environment that runs in Compose. */
+    public static final Option<Boolean> LOCAL = Option.of("development");
+
+    /** The calls that such a stack has lost, because they would reach a real store or cluster. */
+    public static final Option<Setting<?>> NOT_RUN_LOCALLY = Option.of("development");
+
     /** Options whose environment and stack values are merged. For all others, the stack's value overrides the environment's. */
     private static final List<Option<?>> MERGED = List.of(
             LABEL,

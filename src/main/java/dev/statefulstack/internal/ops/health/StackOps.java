@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.ops.health;
 
+import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.manifest.Documents;
 import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.plan.action.Action;
@@ -159,6 +160,11 @@ public interface StackOps extends SystemOps {
 
     /** Returns how a client outside Kubernetes reaches such a pod: as a login, or with null as the administrator. */
     Forwarding forwarding(Workload set, String pod, @Nullable Account account);
+
+    /** Returns the objects of a stack with one member as Compose runs them: without Kubernetes, and for clients on the host. */
+    default List<Document> local(List<Document> stack, LocalHost host) {
+        return stack;
+    }
 
     /** Returns a regular expression for the variables by which frameworks configure their client; empty if there are none to forward. */
     default String frameworkVariables() {

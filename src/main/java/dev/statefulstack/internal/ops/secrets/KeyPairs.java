@@ -14,14 +14,26 @@ final class KeyPairs {
 
     private final Deque<KeyPair> unused = new ArrayDeque<>();
 
-    void prepare(long count) {
-        unused.addAll(
-                LongStream.range(0, count).parallel().mapToObj(_ -> forServer()).toList());
+    private final boolean isShared;
+
+    /** @param isShared whether one key serves all certificates */
+    KeyPairs(boolean isShared) {
+        this.isShared = isShared;
     }
 
-    /** Returns a server's key that no other call returns. */
+    void prepare(long count) {
+        unused.addAll(LongStream.range(0, isShared ? 0 : count)
+                .parallel()
+                .mapToObj(_ -> forServer())
+                .toList());
+    }
+
+    /** Returns a server's key. Unless it is shared, no other call returns it. */
     KeyPair next() {
-        return unused.isEmpty() ? forServer() : unused.remove();
+        if (unused.isEmpty()) {
+            unused.add(forServer());
+        }
+        return isShared ? unused.element() : unused.remove();
     }
 
     static KeyPair forCa() {

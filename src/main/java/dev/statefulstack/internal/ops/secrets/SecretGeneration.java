@@ -27,7 +27,7 @@ final class SecretGeneration {
 
     private final SecretInspection cluster;
     private final Instant now;
-    private final KeyPairs keyPairs = new KeyPairs();
+    private final KeyPairs keyPairs;
 
     /** A CA precedes what it signs and an original its copies, so an interrupted run can be repeated. */
     private final Map<String, SecretWrite> writes = new LinkedHashMap<>();
@@ -35,6 +35,7 @@ final class SecretGeneration {
     SecretGeneration(SecretInspection cluster, Instant now) {
         this.cluster = cluster;
         this.now = now;
+        keyPairs = new KeyPairs(cluster.hasOneReader());
     }
 
     Collection<SecretWrite> writes() {

@@ -58,6 +58,10 @@ final class SecretInspection {
                 .toList();
     }
 
+    boolean hasOneReader() {
+        return store.hasOneReader();
+    }
+
     Collection<SecretNeed> needs() {
         return needs.values();
     }

@@ -32,6 +32,11 @@ interface SecretStore {
         return false;
     }
 
+    /** Whether one person reads all Secrets. Separate keys would then protect nothing, and each takes a noticeable time to generate. */
+    default boolean hasOneReader() {
+        return false;
+    }
+
     /** Returns the PersistentVolumeClaims, pods and Jobs of a namespace. */
     List<Document> claimsAndPods(String namespace);
 

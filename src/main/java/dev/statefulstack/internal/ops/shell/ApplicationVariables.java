@@ -14,6 +14,7 @@ import dev.statefulstack.internal.ops.health.Account;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.tree.Node;
+import dev.statefulstack.internal.text.values.EnvFiles;
 import dev.statefulstack.internal.text.values.Names;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -126,11 +127,7 @@ final class ApplicationVariables {
                         ? port
                         : hosts().matcher(text)
                                 .replaceAll(found -> found.group().contains(":") ? host + ":" + port : host);
-                for (Map.Entry<String, String> file : files.entrySet()) {
-                    local = local.replace("=" + file.getKey(), "=" + PortForward.inUrl(file.getValue()))
-                            .replace(file.getKey(), file.getValue().replace("$", "$$"));
-                }
-                values.put(name, EnvReferences.expand(local, values));
+                values.put(name, EnvFiles.withPaths(EnvReferences.expand(local, values), files));
             }
         });
         return values;

@@ -5,7 +5,7 @@ import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.health.Account;
 import dev.statefulstack.internal.ops.live.LiveStack;
-import dev.statefulstack.internal.text.values.ShellWords;
+import dev.statefulstack.internal.text.values.EnvFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -59,28 +59,16 @@ public final class EnvFile {
 
     /** Writes the variables for this local address, and returns the file's path. */
     String write(String host, String port, String ca) {
-        StringBuilder text = new StringBuilder(HEADER);
-        variables.at(host, port, ca, pem -> save(pem, ".pem").toString()).forEach((name, value) -> {
-            // A shell would run any other line as a command.
-            if (name.matches("[A-Za-z_]\\w*")) {
-                text.append(name).append('=').append(quoted(value)).append('\n');
-            }
-        });
+        String text = HEADER
+                + EnvFiles.lines(
+                        variables.at(host, port, ca, pem -> save(pem, ".pem").toString()));
         try {
-            Files.move(save(text.toString(), ".tmp"), file, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(save(text, ".tmp"), file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw failure(e);
         }
         file.toFile().deleteOnExit();
         return file.toString();
-    }
-
-    /** Leaves an empty value bare, for readers that keep quotes. In an assignment, zsh may expand a bare {@code =}. */
-    private static String quoted(String value) {
-        if (value.isEmpty()) {
-            return value;
-        }
-        return value.contains("=") ? ShellWords.quote(value) : ShellWords.quoteIfNeeded(value);
     }
 
     /** A temporary file has the mode 0600 from the start. */

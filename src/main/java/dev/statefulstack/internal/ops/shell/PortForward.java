@@ -15,10 +15,9 @@ import dev.statefulstack.internal.ops.health.StackOps;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.secrets.PublicCertificates;
 import dev.statefulstack.internal.plan.action.KubectlText;
+import dev.statefulstack.internal.text.values.EnvFiles;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -254,14 +253,7 @@ public final class PortForward {
     /** Returns a URL with the local port and the path of the CA. */
     private String filled(String url, Forwarding.Endpoint endpoint, String ca) {
         return url.replace(Forwarding.PORT, Objects.requireNonNull(localPorts.get(endpoint.port())))
-                .replace(Forwarding.CA, inUrl(ca));
-    }
-
-    /** Returns a path as the value of a parameter in a URL. */
-    static String inUrl(String path) {
-        return URLEncoder.encode(path, StandardCharsets.UTF_8)
-                .replace("+", "%20")
-                .replace("%2F", "/");
+                .replace(Forwarding.CA, EnvFiles.inUrl(ca));
     }
 
     private static String line(String label, String value) {

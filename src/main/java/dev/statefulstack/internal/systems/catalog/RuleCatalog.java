@@ -4,6 +4,7 @@ import dev.statefulstack.application.ApplicationStack;
 import dev.statefulstack.connect.KafkaConnectStack;
 import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.deployment.DeploymentStack;
+import dev.statefulstack.internal.compose.ComposeRules;
 import dev.statefulstack.internal.findings.Nearest;
 import dev.statefulstack.internal.findings.Rule;
 import dev.statefulstack.internal.lint.checks.GeneralChecks;
@@ -31,6 +32,7 @@ public final class RuleCatalog {
         for (SystemComparison system : Systems.changes()) {
             add(system.rules(), Reporter.PLAN);
         }
+        add(Rule.in(ComposeRules.class), Reporter.COMPOSE);
         add(KnownRules.ofAddedObjects(), Reporter.GENERATE);
         add(List.of(GeneralChecks.FAILED), Reporter.GENERATE);
         for (StackBase<?> stack : stacks()) {

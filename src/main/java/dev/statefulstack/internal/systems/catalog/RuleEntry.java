@@ -15,7 +15,8 @@ public final class RuleEntry {
         LINT("lint"),
         /** Also every other command that builds stacks. */
         GENERATE("generate"),
-        PLAN("plan");
+        PLAN("plan"),
+        COMPOSE("compose");
 
         private final String command;
 

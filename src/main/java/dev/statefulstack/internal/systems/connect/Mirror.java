@@ -2,15 +2,19 @@ package dev.statefulstack.internal.systems.connect;
 
 import dev.statefulstack.internal.generate.Connections;
 import dev.statefulstack.internal.generate.ServerUse;
+import dev.statefulstack.internal.generate.options.ApplicationOptions;
 import dev.statefulstack.internal.generate.options.Setting;
 import dev.statefulstack.internal.generate.options.Settings;
 import dev.statefulstack.internal.model.Connection;
 import dev.statefulstack.internal.systems.kafka.MirrorAccess;
+import dev.statefulstack.stack.DevelopmentShape;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The two MirrorMaker connectors of {@code mirrors}: one for records, and one for consumer offsets. They share their settings. */
@@ -50,6 +54,21 @@ public record Mirror() implements ServerUse {
             @Nullable Setting<?> call,
             Connection connection,
             Settings server) {}
+
+    /** Removes all mirrors from workers that run in Compose, also those that the user has declared as plain connectors. */
+    public static DevelopmentShape neverLocally(DevelopmentShape shape) {
+        Map<String, Boolean> isMirror = new HashMap<>();
+        shape.options()
+                .values(ConnectOptions.CONNECTOR)
+                .forEach(each -> isMirror.put(
+                        each.name(), each.setting(Connector.CLASS).matches("(" + PACKAGE + ")?Mirror\\w+")));
+        Predicate<Connector> ofMirror =
+                each -> isMirror.getOrDefault(each.name(), each.name().startsWith(KIND + "-"));
+        return shape.neverLocally(ApplicationOptions.USES, use -> use.purpose() instanceof Mirror)
+                .neverLocally(ConnectOptions.OUTSIDE_MIRROR, _ -> true)
+                .neverLocally(ConnectOptions.CONNECTOR, ofMirror)
+                .neverLocally(ConnectOptions.CONNECTOR_CONFIG, ofMirror);
+    }
 
     @Override
     public String fixIfElsewhere() {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class KeyPairsTest {
     @Test
     void noKeyIsReturnedTwiceEvenBeyondThePreparedOnes() {
-        KeyPairs keys = new KeyPairs();
+        KeyPairs keys = new KeyPairs(false);
         keys.prepare(2);
         assertThat(List.of(keys.next(), keys.next(), keys.next()))
                 .extracting(KeyPair::getPublic)

@@ -1,5 +1,6 @@
 package dev.statefulstack.internal.systems.kafka.ops;
 
+import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.model.Labels;
 import dev.statefulstack.internal.ops.health.Account;
@@ -10,6 +11,7 @@ import dev.statefulstack.internal.ops.health.DenialCheck;
 import dev.statefulstack.internal.ops.health.FatalMessage;
 import dev.statefulstack.internal.ops.health.Forwarding;
 import dev.statefulstack.internal.ops.health.HealthCheck;
+import dev.statefulstack.internal.ops.health.LocalHost;
 import dev.statefulstack.internal.ops.health.LoginShell;
 import dev.statefulstack.internal.ops.health.Recovery;
 import dev.statefulstack.internal.ops.health.ReplacementSteps;
@@ -205,6 +207,11 @@ public record KafkaOps(StackSpec spec) implements StackOps {
     @Override
     public LoginShell shellAs(Workload set, String pod, Account account) {
         return ScramShell.of(server(set), pod, shell(set, pod), account);
+    }
+
+    @Override
+    public List<Document> local(List<Document> stack, LocalHost host) {
+        return HostListeners.addTo(stack, host);
     }
 
     @Override

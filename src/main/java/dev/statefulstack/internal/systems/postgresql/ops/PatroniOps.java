@@ -1,6 +1,7 @@
 package dev.statefulstack.internal.systems.postgresql.ops;
 
 import dev.statefulstack.internal.manifest.BackupJobs;
+import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.manifest.Documents;
 import dev.statefulstack.internal.manifest.Server;
 import dev.statefulstack.internal.manifest.Workload;
@@ -12,6 +13,7 @@ import dev.statefulstack.internal.ops.health.FatalMessage;
 import dev.statefulstack.internal.ops.health.Forwarding;
 import dev.statefulstack.internal.ops.health.Handover;
 import dev.statefulstack.internal.ops.health.HealthCheck;
+import dev.statefulstack.internal.ops.health.LocalHost;
 import dev.statefulstack.internal.ops.health.LogMessage;
 import dev.statefulstack.internal.ops.health.LoginShell;
 import dev.statefulstack.internal.ops.health.Recovery;
@@ -196,6 +198,11 @@ public record PatroniOps(StackSpec spec) implements StackOps {
     @Override
     public String frameworkVariables() {
         return "(SPRING|QUARKUS)_(DATASOURCE|FLYWAY|LIQUIBASE)_.*";
+    }
+
+    @Override
+    public List<Document> local(List<Document> stack, LocalHost host) {
+        return LocalLockStore.addTo(stack, host);
     }
 
     @Override
