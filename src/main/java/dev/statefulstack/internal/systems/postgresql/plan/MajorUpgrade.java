@@ -277,10 +277,15 @@ public final class MajorUpgrade {
                 }
             }
         }
-        return List.of(
+        List<Action> actions = new ArrayList<>(List.of(
                 Actions.jsonPatch(set.document(), images),
-                Actions.scale(set, Math.max(1, replicas.size())),
-                Actions.of(set, new Wait.PodReady(set.firstPod())));
+                Actions.scale(set, 1),
+                Actions.of(set, new Wait.PodReady(set.firstPod()))));
+        // A member with an empty volume fails its backup check unless a member with data answers.
+        if (replicas.size() > 1) {
+            actions.add(Actions.scale(set, replicas.size()));
+        }
+        return List.copyOf(actions);
     }
 
     /** From 18 on, pg_upgrade keeps most of the planner's statistics, which a quick first pass would make worse. */
