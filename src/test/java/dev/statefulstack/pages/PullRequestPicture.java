@@ -50,8 +50,7 @@ final class PullRequestPicture {
     /** Returns the plan from three nodes to {@code branch}, without its totals and empty lines. */
     private static List<String> plan(KafkaStack branch) {
         Change change = Changes.between(
-                Snapshot.ofText("main", KAFKA.replicas(3).yaml()),
-                Snapshot.ofText("kafka.yaml", branch.yaml()));
+                Snapshot.ofText("main", KAFKA.replicas(3).yaml()), Snapshot.ofText("kafka.yaml", branch.yaml()));
         String text = new PlanText(Reports.of(change), false).forPlan("");
         return text.substring(0, text.indexOf("\nPlan: "))
                 .lines()
