@@ -128,7 +128,9 @@ final class Javadocs {
                         ? link.getReference().getSignature()
                         : link.getLabel().toString();
                 text.append(
-                        label.startsWith("#")
+                        link.getKind() == DocTree.Kind.LINK_PLAIN && !link.getLabel().isEmpty()
+                                ? label
+                                : label.startsWith("#")
                                 ? "`." + label.substring(1).replaceAll("\\(.*", "") + "`"
                                 : "`" + label.replace('#', '.') + "`");
             } else {

@@ -85,4 +85,9 @@ public final class Verdicts {
     public List<Verdict> all() {
         return List.copyOf(all);
     }
+
+    /** Returns the two ways to accept a risk, for a fix. Only the second lets {@code plan} pass. */
+    public static String toAccept(Rule risk) {
+        return "apply --accept-risk " + risk.id() + ", or the stack's .allow(\"" + risk.id() + "\", reason)";
+    }
 }

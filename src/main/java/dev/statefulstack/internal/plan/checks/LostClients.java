@@ -56,7 +56,7 @@ public final class LostClients {
         return "name the clients of " + policy.stack() + ": " + calls
                 + (namespaces.isEmpty() ? ".clientsFrom(namespace)" : "")
                 + ", and Prometheus with .monitoring(...). Or keep the former access with .clientsFromAnywhere(). If no other pod connects,"
-                + " use apply --accept-risk " + CLOSES.id();
+                + " use " + Verdicts.toAccept(CLOSES);
     }
 
     public static void check(Versions versions, Verdicts verdicts) {

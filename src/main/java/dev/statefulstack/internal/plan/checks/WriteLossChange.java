@@ -47,7 +47,7 @@ public final class WriteLossChange {
                 FAILOVER_ENDS,
                 set.pair().spot("spec", "template"),
                 what,
-                "accept the safe default with apply --accept-risk " + FAILOVER_ENDS.id()
+                "accept the safe default with " + Verdicts.toAccept(FAILOVER_ENDS)
                         + ". To keep the former failover, which can lose writes, add .mayLoseWrites()");
     }
 }

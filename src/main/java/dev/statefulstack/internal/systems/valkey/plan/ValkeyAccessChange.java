@@ -72,7 +72,7 @@ final class ValkeyAccessChange {
                 LOSES_COMMANDS,
                 set.pair().spot("spec", "template"),
                 what,
-                fix + ". Accept the rest with apply --accept-risk " + LOSES_COMMANDS.id());
+                fix + ". Accept the rest with " + Verdicts.toAccept(LOSES_COMMANDS));
     }
 
     private static boolean hidesNames(String rules) {
