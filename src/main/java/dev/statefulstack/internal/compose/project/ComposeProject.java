@@ -75,6 +75,7 @@ public final class ComposeProject {
         LocalEnvironment environment = new LocalEnvironment(request.environment(), request.applications());
         folder = new OutputFolder(directory);
         checkIsOurs();
+        folder.removeDrafts();
         ProjectState state = new ProjectState(folder, request.usesAnyPort());
         name = state.name();
         Files.createDirectories(directory);
@@ -99,16 +100,17 @@ public final class ComposeProject {
                 directory.toAbsolutePath().normalize());
         findings.addAll(file.findings());
         write(ProjectState.FILE, state.text());
+        deleteStaleMounts();
         file.writeFiles(this::writeMounted);
         writeApplications();
         write(".env", HEADER + file.variables());
         write(ComposeFile.NAME, HEADER + file.yaml(name));
-        deleteStale();
+        deleteStaleApplications();
     }
 
     private void checkIsOurs() throws IOException {
-        folder.removeDrafts();
-        if (!folder.list().isEmpty() && !isGenerated(IGNORE)) {
+        // A run that was killed at its first write has left only a draft.
+        if (!isGenerated(IGNORE) && !folder.list().stream().allMatch(OutputFolder::isDraft)) {
             throw new UnusableInputException(folder.path() + " has files that statefulstack compose has not written"
                     + "\n  why: the directory gets passwords, so it becomes private, and git ignores it"
                     + "\n  fix: name a new directory with --output");
@@ -184,10 +186,20 @@ public final class ComposeProject {
         }
     }
 
-    private void deleteStale() throws IOException {
+    /** Runs before the new files are written, because a file may have become a directory. */
+    private void deleteStaleMounts() throws IOException {
+        Set<String> needed = new HashSet<>();
+        file.writeFiles((path, _, _) -> needed.add(path));
         for (String path : folder.list()) {
-            boolean isOfApplication = path.matches("[^/]+\\.(env|properties)") && isGenerated(path);
-            if (!written.contains(path) && (path.startsWith(ComposeFile.FILES) || isOfApplication)) {
+            if (path.startsWith(ComposeFile.FILES) && !needed.contains(path)) {
+                folder.delete(path);
+            }
+        }
+    }
+
+    private void deleteStaleApplications() throws IOException {
+        for (String path : folder.list()) {
+            if (!written.contains(path) && path.matches("[^/]+\\.(env|properties)") && isGenerated(path)) {
                 folder.delete(path);
             }
         }

@@ -31,11 +31,17 @@ public final class LocalSecrets {
     private static final String UNFINISHED = "..unfinished";
 
     private final OutputFolder folder;
+    private final Instant now;
 
     /** By {@code NAMESPACE/NAME}, and key. */
     private final Map<String, Map<String, byte[]>> values = new TreeMap<>();
 
     public LocalSecrets(Path directory) throws IOException {
+        this(directory, Instant.now());
+    }
+
+    LocalSecrets(Path directory, Instant now) throws IOException {
+        this.now = now;
         folder = new OutputFolder(directory);
         folder.removeDrafts();
         for (String file : folder.list()) {
@@ -75,7 +81,7 @@ public final class LocalSecrets {
             Predicate<Workload> runs,
             BiConsumer<SecretNeed, String> invented) {
         List<SecretNeed> needs = SecretNeeds.in(manifests, systems);
-        SecretPlan plan = new SecretPlan(needs, new Store(), List.of(), Instant.now());
+        SecretPlan plan = new SecretPlan(needs, new Store(), List.of(), now);
         boolean hasInvented = false;
         for (SecretStatus status : plan.in(SecretStatus.State.MANUAL)) {
             SecretNeed need = status.secret();
@@ -94,10 +100,10 @@ public final class LocalSecrets {
             }
         }
         // Copies in other namespaces can now be made.
-        plan = hasInvented ? new SecretPlan(needs, new Store(), List.of(), Instant.now()) : plan;
+        plan = hasInvented ? new SecretPlan(needs, new Store(), List.of(), now) : plan;
         plan.create(_ -> {});
         if (!plan.in(SecretStatus.State.RENEW).isEmpty()) {
-            new SecretPlan(needs, new Store(), List.of(), Instant.now()).renew(_ -> {});
+            new SecretPlan(needs, new Store(), List.of(), now).renew(_ -> {});
         }
     }
 

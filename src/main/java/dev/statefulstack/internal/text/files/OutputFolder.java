@@ -130,10 +130,15 @@ public final class OutputFolder {
     /** Removes the drafts that killed runs left anywhere in the folder. A run that is still writing starts its draft again. */
     public void removeDrafts() throws IOException {
         for (String name : list()) {
-            if (DRAFT.matcher(name.substring(name.lastIndexOf('/') + 1)).matches()) {
+            if (isDraft(name)) {
                 delete(name);
             }
         }
+    }
+
+    /** Whether this is the temporary file of a write. */
+    public static boolean isDraft(String name) {
+        return DRAFT.matcher(name.substring(name.lastIndexOf('/') + 1)).matches();
     }
 
     private void removeDrafts(Path directory) throws IOException {
