@@ -39,6 +39,13 @@ class DevelopmentNodesTest {
     }
 
     @Test
+    void aClientOnTheHostUsesOneBrokerThroughPortForward() throws IOException {
+        try (Scenario scenario = new Scenario("kafka")) {
+            KafkaForwarding.check(scenario);
+        }
+    }
+
+    @Test
     void theQuickstartWorks() throws IOException, InterruptedException {
         try (Scenario scenario = new Scenario("kafka")) {
             try {

@@ -73,7 +73,11 @@ public record Security(
 
     /** Returns the Secret of a login that {@linkplain Login#hasCertificate has a certificate}. Each generation has its own key. */
     public String certificateSecret(Login login) {
-        return stack + "-certificate-" + login.commonName();
+        return certificateSecret(stack, login.commonName());
+    }
+
+    public static String certificateSecret(String stack, String commonName) {
+        return stack + "-certificate-" + commonName;
     }
 
     /** Returns the logins whose credentials are in their {@link #loginSecret}. */

@@ -26,8 +26,9 @@ final class DestinationOptions {
     @Mixin
     private final PodTimeout timeout = new PodTimeout();
 
-    boolean hasLogin() {
-        return login != null;
+    @Nullable
+    String login() {
+        return login;
     }
 
     /** Returns null for the administrator. */

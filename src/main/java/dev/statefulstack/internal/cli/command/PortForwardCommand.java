@@ -6,6 +6,7 @@ import dev.statefulstack.internal.ops.cluster.Foreground;
 import dev.statefulstack.internal.ops.health.Account;
 import dev.statefulstack.internal.ops.live.LiveStack;
 import dev.statefulstack.internal.ops.live.LiveStacks;
+import dev.statefulstack.internal.ops.shell.Destination;
 import dev.statefulstack.internal.ops.shell.EnvFile;
 import dev.statefulstack.internal.ops.shell.PortForward;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ import picocli.CommandLine.Option;
         name = "port-forward",
         description = {
             "Forwards a local port to a running stack's primary, and prints a URL that verifies its certificate.",
-            "Runs until you press Ctrl-C. Kafka and Cassandra need shell instead."
+            "Runs until you press Ctrl-C. Cassandra, and a Kafka with several brokers, need shell instead."
         },
         exitCodeList = {
             "1:the stack is stopped or has no primary, or kubectl cannot forward the port",
@@ -36,7 +37,7 @@ final class PortForwardCommand extends CommandBase {
     @Mixin
     private final DestinationOptions destination = new DestinationOptions();
 
-    @Option(names = "--port", paramLabel = "PORT", description = "The local port. Default: a free one")
+    @Option(names = "--port", paramLabel = "PORT", description = "The local port. Default: a free one; for Kafka, the one that its broker advertises")
     private int port;
 
     @Option(
@@ -58,7 +59,8 @@ final class PortForwardCommand extends CommandBase {
                 throw new UnusableInputException("--port: " + port + " is not a port\n  fix: use 1 to " + LAST_PORT);
             }
             Path file = envFile;
-            if (file != null && !destination.hasLogin()) {
+            String login = destination.login();
+            if (file != null && login == null) {
                 throw new UnusableInputException("--env-file: only a login has variables\n  fix: add --login NAME");
             }
             if (file == null && application != null) {
@@ -67,12 +69,13 @@ final class PortForwardCommand extends CommandBase {
             }
             StackInput.Named named = input.one(main.err);
             Cluster cluster = named.cluster();
-            Account account = destination.account(named);
+            // Without logins, the name only selects the application.
+            Account account = Destination.admitsEveryone(named.stack()) ? null : destination.account(named);
             PortForward forward =
                     new PortForward(cluster, Foreground.in(cluster.context()), named.stack(), account, main.out);
             Supplier<LiveStack.Member> member =
                     () -> destination.in(cluster, LiveStacks.again(cluster.kube(), named.stack()));
-            return file == null || account == null
+            return file == null || login == null
                     ? forward.run(port, member)
                     : forward.run(
                             port,
@@ -82,7 +85,7 @@ final class PortForwardCommand extends CommandBase {
                                     cluster.kube(),
                                     named.stack(),
                                     account,
-                                    Objects.requireNonNullElse(application, account.login())));
+                                    Objects.requireNonNullElse(application, login)));
         });
     }
 }

@@ -1,5 +1,7 @@
 package dev.statefulstack.internal.ops.health;
 
+import dev.statefulstack.internal.model.Certificate;
+
 /**
  * A login of a running stack, as its Secret has it now.
  *
@@ -9,6 +11,10 @@ package dev.statefulstack.internal.ops.health;
  * @param proof the password, or the private key and certificate in PEM
  */
 public record Account(String login, String user, Forwarding.SecretValue key, String proof) {
+    public boolean hasCertificate() {
+        return key.key().equals(Certificate.COMBINED_PEM);
+    }
+
     /** Leaves out the proof. */
     @Override
     public String toString() {

@@ -11,8 +11,14 @@ import org.jspecify.annotations.Nullable;
  * @param refusal why that cannot work; empty if it can
  * @param caSecret the Secret whose {@code ca.crt} verifies the server; empty without TLS
  * @param credentials what the user presents
+ * @param advertised null unless the server redirects its clients
  */
-public record Forwarding(String refusal, List<Endpoint> endpoints, String caSecret, List<SecretValue> credentials) {
+public record Forwarding(
+        String refusal,
+        List<Endpoint> endpoints,
+        String caSecret,
+        List<SecretValue> credentials,
+        @Nullable Advertised advertised) {
     /** In a URL or a client's command, this stands for the local port. */
     public static final String PORT = "{port}";
 
@@ -20,6 +26,20 @@ public record Forwarding(String refusal, List<Endpoint> endpoints, String caSecr
     public static final String CA = "{ca}";
 
     public static final String LOOPBACK = "127.0.0.1";
+
+    /** Stands for the administrator's password where only the stack's Jobs mount it. */
+    public static final SecretValue ADMIN_OF_JOBS = new SecretValue("password", "{jobs}", "{key}");
+
+    public Forwarding(String refusal, List<Endpoint> endpoints, String caSecret, List<SecretValue> credentials) {
+        this(refusal, endpoints, caSecret, credentials, null);
+    }
+
+    /**
+     * The address to which a member sends its clients. It must lead to the first endpoint, and no other member may serve clients.
+     *
+     * @param settings the lines of a client's configuration
+     */
+    public record Advertised(String host, int port, List<String> settings) {}
 
     /**
      * One forwarded port.

@@ -161,6 +161,11 @@ public interface StackOps extends SystemOps {
     /** Returns how a client outside Kubernetes reaches such a pod: as a login, or with null as the administrator. */
     Forwarding forwarding(Workload set, String pod, @Nullable Account account);
 
+    /** Whether the stack has no logins, and its applications connect without credentials. */
+    default boolean admitsEveryone(Workload set) {
+        return false;
+    }
+
     /** Returns the objects of a stack with one member as Compose runs them: without Kubernetes, and for clients on the host. */
     default List<Document> local(List<Document> stack, LocalHost host) {
         return stack;

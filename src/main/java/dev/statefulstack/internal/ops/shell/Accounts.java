@@ -4,6 +4,8 @@ import dev.statefulstack.change.UnusableInputException;
 import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.model.Certificate;
+import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.model.Labels;
 import dev.statefulstack.internal.model.SecurePaths;
 import dev.statefulstack.internal.model.Security;
 import dev.statefulstack.internal.ops.cluster.Kube;
@@ -11,10 +13,13 @@ import dev.statefulstack.internal.ops.cluster.Read;
 import dev.statefulstack.internal.ops.health.Account;
 import dev.statefulstack.internal.ops.health.Forwarding;
 import dev.statefulstack.internal.ops.live.LiveStack;
+import dev.statefulstack.internal.text.values.Names;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 
 /** Reads the login that {@code --login} names from its Secret. */
 public final class Accounts {
@@ -27,6 +32,9 @@ public final class Accounts {
         List<Document> found =
                 login.matches("[a-z0-9-]+") ? kube.get(stack.namespace(), "secret/" + secret) : List.of();
         if (found.isEmpty()) {
+            found = newestCertificate(kube, stack, login);
+        }
+        if (found.isEmpty()) {
             throw new UnusableInputException("--login: " + stack + " has no login '" + login
                     + "', because there is no Secret " + secret + "\n  fix: " + choices(kube, stack)
                     + "declare it with .login or .uses, and run statefulstack apply");
@@ -36,7 +44,7 @@ public final class Accounts {
             return new Account(
                     login,
                     login,
-                    new Forwarding.SecretValue("keystore", secret, Certificate.COMBINED_PEM),
+                    new Forwarding.SecretValue("keystore", document.name(), Certificate.COMBINED_PEM),
                     value(document, Certificate.COMBINED_PEM));
         }
         String user = firstLine(document, SecurePaths.USERNAME);
@@ -53,17 +61,44 @@ public final class Accounts {
                 firstLine(document, SecurePaths.PASSWORD));
     }
 
+    /** Returns where the stack's Jobs get the administrator's password; empty if it has no such Job. */
+    static List<Forwarding.SecretValue> adminOfJobs(Kube kube, LiveStack stack) {
+        return Workload.in(kube.get(stack.namespace(), "cronjobs,jobs", "--selector=" + Labels.MANAGED_BY)).stream()
+                .filter(job -> job.document().stack().equals(stack.name()))
+                .flatMap(job -> Nodes.maps(job.mainContainer(), "volumeMounts").stream()
+                        .filter(mount -> Nodes.text(mount, "mountPath").equals(SecurePaths.ADMIN_PASSWORD))
+                        .map(mount -> Nodes.named(job.volumes(), Nodes.text(mount, "name"))))
+                .flatMap(volume -> Nodes.maps(volume, "secret", "items").stream()
+                        .map(item -> new Forwarding.SecretValue(
+                                "password", Nodes.text(volume, "secret", "secretName"), Nodes.text(item, "key"))))
+                .limit(1)
+                .toList();
+    }
+
+    /** Each generation of a {@code certificateLogin} has a Secret of its own. */
+    private static List<Document> newestCertificate(Kube kube, LiveStack stack, String login) {
+        String prefix = Security.certificateSecret(stack.name(), login + ".");
+        return suffixes(kube, stack, prefix)
+                .filter(generation -> Names.isDecimal(generation, 9))
+                .max(Comparator.comparingInt(Integer::parseInt))
+                .map(generation -> kube.get(stack.namespace(), "secret/" + prefix + generation))
+                .orElse(List.of());
+    }
+
     private static String choices(Kube kube, LiveStack stack) {
-        String prefix = "secret/" + Security.loginSecret(stack.name(), "");
-        Read secrets = kube.readAs("name", stack.namespace(), "secrets");
         StringJoiner logins = new StringJoiner(", ", "name one of ", "; or ").setEmptyValue("");
-        if (secrets.isFound()) {
-            secrets.text()
-                    .lines()
-                    .filter(name -> name.startsWith(prefix))
-                    .forEach(name -> logins.add(name.substring(prefix.length())));
-        }
+        suffixes(kube, stack, Security.loginSecret(stack.name(), "")).forEach(logins::add);
         return logins.toString();
+    }
+
+    /** Returns what follows the prefix in the names of Secrets; nothing if they cannot be listed. */
+    private static Stream<String> suffixes(Kube kube, LiveStack stack, String prefix) {
+        String start = "secret/" + prefix;
+        Read secrets = kube.readAs("name", stack.namespace(), "secrets");
+        return (secrets.isFound() ? secrets.text() : "")
+                .lines()
+                .filter(name -> name.startsWith(start))
+                .map(name -> name.substring(start.length()));
     }
 
     /** A value that came from a file may end with a line break. */

@@ -24,11 +24,14 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The variables that a deployed application has for one server, and their values on a machine that forwards a port to it. */
 final class ApplicationVariables {
     private final LiveStack server;
-    private final Account account;
+
+    /** Null for a server that admits everyone. */
+    private final @Nullable Account account;
 
     /** In order, and as a pod template has them: with references, and with {@code $$} for a dollar sign. */
     private final Map<String, String> texts = new LinkedHashMap<>();
@@ -39,7 +42,7 @@ final class ApplicationVariables {
     /** The start of the names of the server's plain variables. */
     private final String prefix;
 
-    private ApplicationVariables(LiveStack server, Account account, Workload application) {
+    private ApplicationVariables(LiveStack server, @Nullable Account account, Workload application) {
         this.server = server;
         this.account = account;
         Nodes.strings(application.document().root(), "data")
@@ -49,7 +52,7 @@ final class ApplicationVariables {
             String key = Nodes.text(secret, "key");
             if (variable.get("valueFrom") == null) {
                 texts.put(Nodes.text(variable, "name"), Nodes.text(variable, "value"));
-            } else if (Nodes.text(secret, "name").equals(account.key().secret())
+            } else if (account != null && Nodes.text(secret, "name").equals(account.key().secret())
                     && List.of(SecurePaths.USERNAME, account.key().key()).contains(key)) {
                 credentials.put(
                         Nodes.text(variable, "name"),
@@ -81,7 +84,7 @@ final class ApplicationVariables {
      *
      * @param application {@code [NAMESPACE/]NAME}
      */
-    static ApplicationVariables read(Kube kube, LiveStack server, Account account, String application) {
+    static ApplicationVariables read(Kube kube, LiveStack server, @Nullable Account account, String application) {
         int slash = application.indexOf('/');
         String namespace = slash < 0 ? server.namespace() : application.substring(0, slash);
         String name = application.substring(slash + 1);
@@ -94,14 +97,14 @@ final class ApplicationVariables {
         return ExternalPods.andWorkloadsIn(objects).stream()
                 .filter(each -> each.document().isGenerated()
                         && each.document().stack().equals(name)
-                        && each.secrets().contains(account.key().secret()))
+                        && (account == null || each.secrets().contains(account.key().secret())))
                 .map(each -> new ApplicationVariables(server, account, each))
                 .filter(each ->
                         each.hosts().matcher(each.plain(Connection.ADDRESS)).matches())
                 .findFirst()
                 .orElseThrow(() -> new UnusableInputException(
                         "--env-file: the cluster has no application " + namespace + "/" + name + " that uses " + server
-                                + " as " + account.login()
+                                + (account == null ? "" : " as " + account.login())
                                 + "\n  fix: name it with --application [NAMESPACE/]NAME, or declare it with"
                                 + " StatefulStack.externalApplication(name).uses(...), and run statefulstack apply"));
     }
@@ -115,7 +118,7 @@ final class ApplicationVariables {
     Map<String, String> at(String host, String port, String ca, UnaryOperator<String> save) {
         Map<String, String> files = new LinkedHashMap<>();
         files.put(plain(Connection.CA_FILE), ca);
-        if (!plain(Connection.CERTIFICATE_FILE).isEmpty()) {
+        if (account != null && !plain(Connection.CERTIFICATE_FILE).isEmpty()) {
             files.put(plain(Connection.CERTIFICATE_FILE), save.apply(account.proof()));
         }
         files.remove("");

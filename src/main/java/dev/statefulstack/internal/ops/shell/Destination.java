@@ -1,6 +1,7 @@
 package dev.statefulstack.internal.ops.shell;
 
 import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.internal.ops.cluster.StoppedException;
 import dev.statefulstack.internal.ops.cluster.WorkloadStatus;
@@ -58,6 +59,18 @@ public final class Destination {
                 .flatMap(stack::member)
                 .orElseThrow(() -> StoppedException.failed(
                         why + "\n  fix: wait for the failover, or choose a member with --pod: " + names));
+    }
+
+    /** Whether the stack has no logins, and its applications connect without credentials. */
+    public static boolean admitsEveryone(LiveStack stack) {
+        return system(stack).admitsEveryone(servingSet(stack));
+    }
+
+    static Workload servingSet(LiveStack stack) {
+        return stack.sets().stream()
+                .filter(system(stack)::servesClients)
+                .findFirst()
+                .orElse(stack.sets().getFirst());
     }
 
     static StackOps system(LiveStack stack) {

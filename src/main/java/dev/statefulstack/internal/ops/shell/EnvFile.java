@@ -14,6 +14,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** The file of {@code port-forward --env-file}. Only its owner can read it, and it exists until this process exits. */
 public final class EnvFile {
@@ -26,9 +27,10 @@ public final class EnvFile {
     /**
      * Reads the variables, and fails at once if the path cannot be used.
      *
+     * @param account null for a server that admits everyone
      * @param application {@code [NAMESPACE/]NAME}
      */
-    public EnvFile(Path file, Kube kube, LiveStack server, Account account, String application) {
+    public EnvFile(Path file, Kube kube, LiveStack server, @Nullable Account account, String application) {
         this.file = file.toAbsolutePath();
         checkPath();
         variables = ApplicationVariables.read(kube, server, account, application);

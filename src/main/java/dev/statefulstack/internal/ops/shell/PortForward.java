@@ -18,6 +18,8 @@ import dev.statefulstack.internal.plan.action.KubectlText;
 import dev.statefulstack.internal.text.values.EnvFiles;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -73,19 +75,22 @@ public final class PortForward {
         this.account = account;
         this.out = out;
         StackOps system = Destination.system(stack);
-        Workload set = stack.sets().stream()
-                .filter(system::servesClients)
-                .findFirst()
-                .orElse(stack.sets().getFirst());
-        String refusal = system.forwarding(set, set.firstPod(), account).refusal();
+        Workload set = Destination.servingSet(stack);
+        Forwarding forwarding = system.forwarding(set, set.firstPod(), account);
+        long serving = stack.members().stream()
+                .filter(member -> system.servesClients(member.set()))
+                .count();
+        String refusal = forwarding.advertised() != null && serving > 1
+                ? "a client connects to every one of its " + serving + " brokers, at the address that each advertises"
+                : forwarding.refusal();
         if (!refusal.isEmpty()) {
-            ClientShell client = account == null
+            ClientShell client = account == null || account.hasCertificate()
                     ? system.shell(set, set.firstPod())
                     : system.shellAs(set, set.firstPod(), account).client();
             throw new UnusableInputException(stack + " cannot be reached through one forwarded port: " + refusal
                     + "\n  fix: run the client in the cluster: "
                     + KubectlText.statefulstack(stack.namespace(), "shell", stack.name())
-                    + (account == null ? "" : " --login " + account.login()) + " -- "
+                    + (account == null || account.hasCertificate() ? "" : " --login " + account.login()) + " -- "
                     + KubectlText.line(client.example()));
         }
     }
@@ -94,7 +99,7 @@ public final class PortForward {
      * Forwards until it is interrupted, and returns kubectl's exit code. kubectl exits when the pod ends, and also when a server
      * resets one connection, so it is started again.
      *
-     * @param port the local port for the first endpoint; 0 for a free one
+     * @param port the local port for the first endpoint; 0 for the one that the server advertises, or else a free one
      * @param destination finds the member, at the start and after each loss
      */
     public int run(int port, Supplier<LiveStack.Member> destination) {
@@ -105,15 +110,17 @@ public final class PortForward {
     public int run(int port, Supplier<LiveStack.Member> destination, EnvFile file) {
         return forward(port, destination, (member, forwarding, ca) -> {
             Forwarding.Endpoint first = forwarding.endpoints().getFirst();
-            String host = acceptsLocalhost
-                    ? LOCALHOST
-                    : certifiedName.apply(Server.of(member.set()).host(member.name()));
+            Forwarding.Advertised advertised = forwarding.advertised();
+            String host = advertised != null
+                    ? advertised.host()
+                    : acceptsLocalhost
+                            ? LOCALHOST
+                            : certifiedName.apply(Server.of(member.set()).host(member.name()));
+            boolean needsEntry = advertised == null && !acceptsLocalhost && first.host().isEmpty();
             String path = file.write(host, Objects.requireNonNull(localPorts.get(first.port())), ca);
             announce(member, forwarding, ca);
             out.print(Printable.text(line("env", path)
-                    + line(
-                            "hosts",
-                            acceptsLocalhost || !first.host().isEmpty() ? "" : Forwarding.LOOPBACK + " " + host)));
+                    + line("hosts", needsEntry ? Forwarding.LOOPBACK + " " + host : "")));
             out.flush();
         });
     }
@@ -155,9 +162,11 @@ public final class PortForward {
     private int forward(int port, Supplier<LiveStack.Member> destination, ForwardListener listener) {
         LiveStack.Member member = destination.get();
         Forwarding first = forwarding(member);
+        Forwarding.Advertised advertised = first.advertised();
+        int local = advertised == null ? port : advertisedPort(advertised, port);
         String ca = first.caSecret().isEmpty() ? "" : saveCa(first.caSecret());
-        if (port != 0) {
-            localPorts.put(first.endpoints().getFirst().port(), Integer.toString(port));
+        if (local != 0) {
+            localPorts.put(first.endpoints().getFirst().port(), Integer.toString(local));
         }
         String announced = "";
         while (true) {
@@ -179,6 +188,22 @@ public final class PortForward {
             }
             announced = current.name();
             member = destination.get();
+        }
+    }
+
+    /** Returns the only local port that can work. If another server had it, the clients would talk to that one. */
+    private int advertisedPort(Forwarding.Advertised advertised, int wanted) {
+        String why = stack + " sends its clients to " + advertised.host() + ":" + advertised.port();
+        if (wanted != 0 && wanted != advertised.port()) {
+            throw new UnusableInputException("--port: " + wanted + " cannot work, because " + why
+                    + "\n  fix: leave out --port, or use --port " + advertised.port());
+        }
+        try (ServerSocket socket = new ServerSocket(advertised.port(), 1, InetAddress.ofLiteral(Forwarding.LOOPBACK))) {
+            return socket.getLocalPort();
+        } catch (IOException e) {
+            throw StoppedException.failed("cannot listen on " + Forwarding.LOOPBACK + ":" + advertised.port() + ": "
+                    + e.getMessage() + "\n  why: " + why + ", so no other port works"
+                    + "\n  fix: stop the program that has this port, such as a local broker or another port-forward");
         }
     }
 
@@ -234,8 +259,15 @@ public final class PortForward {
                     .append(line("hosts", endpoint.host().isEmpty() ? "" : Forwarding.LOOPBACK + " " + endpoint.host()))
                     .append(line("client", KubectlText.line(client)));
         }
+        Forwarding.Advertised advertised = forwarding.advertised();
+        if (advertised != null) {
+            advertised.settings().forEach(setting -> text.append(line("config", setting.replace(Forwarding.CA, ca))));
+        }
         text.append(line("ca", ca));
-        for (Forwarding.SecretValue value : forwarding.credentials()) {
+        List<Forwarding.SecretValue> credentials = forwarding.credentials().contains(Forwarding.ADMIN_OF_JOBS)
+                ? Accounts.adminOfJobs(cluster.kube(), stack)
+                : forwarding.credentials();
+        for (Forwarding.SecretValue value : credentials) {
             String get = KubectlText.call(
                     member.set().document(),
                     "get",

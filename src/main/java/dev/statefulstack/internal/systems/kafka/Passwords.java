@@ -12,14 +12,14 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The SASL settings of each listener, and the Secrets with the passwords. */
-final class Passwords {
+public final class Passwords {
     /** The Secret keys for the brokers' and controllers' passwords, as in Bitnami's chart. */
     static final String BROKER_KEY = "inter-broker-password";
 
     static final String CONTROLLER_KEY = "controller-password";
 
     /** The super user of a secure stack. */
-    static final String ADMIN = "admin";
+    public static final String ADMIN = "admin";
 
     private static final String BROKER_USER = "inter_broker_user";
     private static final String CONTROLLER_USER = "controller_user";

@@ -52,6 +52,7 @@ class EnvFileTest {
             CACHE,
             StatefulStack.rabbitmq("rabbitmq").namespace("shop"),
             StatefulStack.elasticsearch("search").namespace("shop"),
+            StatefulStack.kafka("events").namespace("shop"),
             StatefulStack.zookeeper("zk").namespace("shop"),
             StatefulStack.etcd("etcd").namespace("shop"));
 

@@ -126,7 +126,8 @@ class LoginTest implements Foreground {
                 .contains(system.equals("zookeeper") ? PASSWORD : "orders.2");
         if (forwarding.refusal().isEmpty()) {
             assertThat(forwarding.credentials()).containsExactly(ORDERS.key());
-            assertThat(forwarding.endpoints().toString().contains("orders.2")).isEqualTo(!system.equals("zookeeper"));
+            assertThat((forwarding.endpoints() + " " + forwarding.advertised()).contains("orders.2"))
+                    .isEqualTo(!system.equals("zookeeper"));
         }
     }
 

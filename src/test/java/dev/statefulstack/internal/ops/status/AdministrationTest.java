@@ -37,7 +37,7 @@ class AdministrationTest {
             "postgresql", new Row("PRIMARY", "bytes", "df", "psql", "postgresql://"),
             "valkey", new Row("PRIMARY", "bytes", "df", "(valkey|redis)-cli", "rediss?://"),
             "redis", new Row("PRIMARY", "bytes", "df", "redis-cli", "rediss?://"),
-            "kafka", new Row("ELECTED", "records", "df", "bash", EVERY_MEMBER),
+            "kafka", new Row("ELECTED", "records", "df", "bash", "[a-z0-9.-]+:"),
             "etcd", new Row("ELECTED", "entries", "(the image has no df)", "(etcdctl has no prompt)", "https?://"),
             "zookeeper", new Row("ELECTED", "transactions", "df", "zkCli.sh", "[a-z0-9.-]+:"),
             "elasticsearch", new Row("ELECTED", "(each shard replicates by itself)", "df", "bash", "https?://"),

@@ -216,7 +216,17 @@ public record KafkaOps(StackSpec spec) implements StackOps {
 
     @Override
     public Forwarding forwarding(Workload set, String pod, @Nullable Account account) {
-        return Forwarding.refused("a Kafka client connects to every broker, at the address that the broker advertises");
+        return new ForwardedListener(server(set), pod).forwarding(account);
+    }
+
+    @Override
+    public boolean admitsEveryone(Workload set) {
+        return new ForwardedListener(server(set), set.firstPod()).admitsEveryone();
+    }
+
+    @Override
+    public String frameworkVariables() {
+        return "SPRING_KAFKA_.*|KAFKA_(BOOTSTRAP_SERVERS|SECURITY_PROTOCOL|GROUP_ID|(SASL|SSL)_.*)";
     }
 
     static KafkaServer server(Workload set) {

@@ -16,6 +16,11 @@ final class ScramShell {
     private ScramShell() {}
 
     static LoginShell of(KafkaServer broker, String pod, ClientShell tools, Account account) {
+        if (account.hasCertificate()) {
+            throw new UnusableInputException("--login: " + account.login()
+                    + " has a certificate, and the tools in the pod take only a password"
+                    + "\n  fix: name a login with a password, or leave out --login");
+        }
         // During the phases, both listeners are open.
         ListenerAddress listener = Stream.of(Listener.SECURE, Listener.CLIENT)
                 .flatMap(name ->
