@@ -51,6 +51,12 @@ assert new File(basedir, 'good/target/run.yaml').text ==
 assert new File(basedir, 'good/target/requirements.txt').text.contains('[ ] a default StorageClass')
 assert !log.readLines().contains('printed by a provider')
 
+// The goal compose, with a provider's stack and a script's.
+def compose = new File(basedir, 'good/compose/compose.yaml')
+assert compose.readLines().containsAll(['  kafka:', '  west:'])
+assert files('good/compose').containsAll(['.env', '.gitignore', 'local.properties'])
+assert log.contains('Wrote ' + compose.path)
+
 // The message of each failure.
 failed('check', 'stale', new File(basedir, 'stale/manifests').path)
 said('changed  changed.yaml  (- in the folder, + from the stacks)',

@@ -53,6 +53,16 @@
             </configuration>
           </execution>
           <execution>
+            <id>compose</id>
+            <phase>package</phase>
+            <goals>
+              <goal>compose</goal>
+            </goals>
+            <configuration>
+              <environments>eu/west</environments>
+            </configuration>
+          </execution>
+          <execution>
             <id>requirements</id>
             <phase>package</phase>
             <goals>

@@ -23,6 +23,7 @@ import dev.statefulstack.internal.Internal;
 import dev.statefulstack.internal.model.SecureState;
 import dev.statefulstack.internal.model.Security;
 import java.io.File;
+import java.net.URLEncoder;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -242,13 +243,15 @@ class ArchitectureTest {
                     "..rebalance",
                     "..rollout",
                     "..rotate",
+                    "..compose.project",
                     "..apply")
             .should()
             .dependOnClassesThat()
             .haveFullyQualifiedName("java.util.Random")
             .orShould()
-            .dependOnClassesThat()
-            .resideInAnyPackage("java.time..", "java.net..")
+            .dependOnClassesThat(JavaClass.Predicates.resideInAnyPackage("java.time..", "java.net..")
+                    // It only escapes a string.
+                    .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(URLEncoder.class))))
             .orShould()
             .callMethod(System.class, "getenv", String.class)
             .orShould()

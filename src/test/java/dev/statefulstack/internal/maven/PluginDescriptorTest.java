@@ -50,6 +50,7 @@ class PluginDescriptorTest {
                         "apply",
                         "backups",
                         "check",
+                        "compose",
                         "generate",
                         "help",
                         "images",
