@@ -11,6 +11,7 @@
 #   cluster.sh missing         says in one line why it cannot run here; nothing where it can
 #   cluster.sh prepare [MAVEN REPOSITORY "offline true"]
 #                              makes the programs and jars that are not there yet, where it can run
+#   cluster.sh jars            makes only the jars of the servers and clients
 #   cluster.sh hold [PROCESS]  starts it, and ends it with that process
 #   cluster.sh runs            ends with 0 if it does
 #
@@ -58,14 +59,18 @@ prepare() {
   local why
   why=$(missing)
   if [ -n "$why" ]; then echo "tests on real nodes are left out: $why"; return; fi
+  jars "$@"
+  bash "$checkout/src/kube/programs.sh" build cluster kubectl
+  unpack
+}
+
+jars() {
   local maven=(mvn)
   if [ $# -gt 0 ]; then maven=("$1/bin/mvn" "-Dmaven.repo.local=$2"); fi
   if [ "${3:-}" = 'offline true' ]; then maven+=(--offline); fi
   # Only tests outside CI need these modules, so their images build them.
   local left_out='!cassandra-4.1,!elasticsearch-8.19-secure,!kafka-4.3,!load,!opensearch-2.19,!zookeeper-3.8,!zookeeper-3.9.4'
   "${maven[@]}" -q --batch-mode -f "$checkout/src/nodes/servers/pom.xml" -pl "$left_out" process-classes
-  bash "$checkout/src/kube/programs.sh" build cluster kubectl
-  unpack
 }
 
 # They are made outside of the cluster, where packages can be downloaded.
@@ -155,7 +160,7 @@ stop() {
 {
   command=${1:-}
   case $command in
-    missing | prepare | hold | start | images | run | runs | stop)
+    missing | prepare | jars | hold | start | images | run | runs | stop)
       shift
       "$command" "$@"
       ;;
