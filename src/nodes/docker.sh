@@ -191,10 +191,10 @@ defaults() {
 
 # A test image's tag is the version that is in it, which can be older than the default. It gets the default's tag too.
 tag_as_defaults() {
-  local names=$checkout/target/images/$1/names default own
+  local built=$checkout/target/images/$1/names default own
   for default in $(defaults "$1"); do
-    if grep -qxF "$default" "$names"; then continue; fi
-    own=$(grep -m 1 -F "${default%:*}:" "$names") || continue
+    if grep -qxF "$default" "$built"; then continue; fi
+    own=$(grep -m 1 -F "${default%:*}:" "$built") || continue
     (run docker tag "$own" "$default")
   done
 }
@@ -204,11 +204,7 @@ usage() {
   exit 2
 }
 
-# In braces, so that the file may change while an engine runs.
-{
-  case ${1:-} in
-    missing | with | inside | load | run) "$@" ;;
-    *) usage ;;
-  esac
-  exit
-}
+case ${1:-} in
+  missing | with | inside | load | run) "$@" ;;
+  *) usage ;;
+esac
