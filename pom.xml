@@ -436,6 +436,8 @@
             <exclude>**/*ClusterTest.java</exclude>
             <!-- They start nodes that run containers: mvn verify -Pcluster. -->
             <exclude>**/*NodesTest.java</exclude>
+            <!-- They start a Docker engine: mvn verify -Pcluster. -->
+            <exclude>**/*DockerTest.java</exclude>
             <!-- They need the jars of this build, so they run behind them. -->
             <exclude>**/PageCommandsTest.java</exclude>
             <exclude>**/CiCommandsTest.java</exclude>
@@ -1003,12 +1005,12 @@
     </profile>
     <profile>
       <!-- mvn verify -Pcluster: applies the manifests to a real control plane (*ClusterTest), and to real nodes that run the real
-           servers (*NodesTest). -->
+           servers (*NodesTest). Starts Compose projects in a Docker engine (*DockerTest). -->
       <id>cluster</id>
       <properties>
         <!-- A tag expression of JUnit, by default for the tier of CI. -->
         <cluster.tags>!exhaustive &amp; !release &amp; !extended</cluster.tags>
-        <cluster.tests>*ClusterTest,*NodesTest</cluster.tests>
+        <cluster.tests>*ClusterTest,*NodesTest,*DockerTest</cluster.tests>
         <!-- Each fork of *NodesTest has its own cluster, but there is only one control plane for *ClusterTest. -->
         <cluster.forks>1</cluster.forks>
       </properties>

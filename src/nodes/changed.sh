@@ -40,7 +40,8 @@ while read -r file; do
   # What all share: the network, the kubelet, the build of the servers.
   [ -n "$found" ] || [[ $file == golden/* || $file == templates/* ]] || all "$file has changed"
 done < <(git diff --name-only "$base" HEAD -- golden templates src/nodes src/kube/{cluster,go.mod,programs.sh} \
-  src/test/java/dev/statefulstack/nodes src/test/resources/monitoring src/test/charts/kafka ':!golden/released')
+  src/test/java/dev/statefulstack/nodes src/test/resources/monitoring src/test/charts/kafka ':!golden/released' \
+  ':!src/nodes/docker.sh' ':!src/test/java/dev/statefulstack/nodes/'{Compose,Docker}'*')
 
 commit=$(git rev-parse --short=7 HEAD)
 chosen=${systems[$((16#$commit % ${#systems[@]}))]}

@@ -25,11 +25,11 @@ class Test(NamedTuple):
     tag: str
     selector: str
 
-    def has_nodes(self) -> bool:
-        return "NodesTest#" in self.name
-
     def has_control_plane(self) -> bool:
         return "ClusterTest#" in self.name
+
+    def mostly_waits(self) -> bool:
+        return any(f"{kind}Test#" in self.name for kind in ("Nodes", "Cluster", "Docker"))
 
 
 class Run(NamedTuple):
@@ -52,7 +52,7 @@ def launch(build: Build, test: Test, properties: list[str]) -> Run:
     folder = Path(tempfile.mkdtemp(prefix=time.strftime("%Y%m%d-%H%M%S-"), dir=logs))
     record = folder / "record"
     record.mkdir()
-    options = [*(WAITING if test.has_nodes() or test.has_control_plane() else COMPUTING), "-ea"]
+    options = [*(WAITING if test.mostly_waits() else COMPUTING), "-ea"]
     options += [f"-D{each}" for each in ("samples=large", *build.maven_properties(), *properties, f"nodes.record={record}")]
     options += ["-cp", build.class_path()]
     print(f"running {test.name} in {build.folder}; its log is {folder}/log")

@@ -49,17 +49,7 @@ record Protocol(String image, String refusal, BiFunction<Map<String, String>, St
     record Session(Runnable prepare, Consumer<String> write, Supplier<String> read) {}
 
     static final Protocol KAFKA = new Protocol(CLIENT, "Authentication failed|Authorization", (env, pod) -> {
-        List<String> program = new ArrayList<>(List.of("client", "kafka", "security.protocol=" + env.get("PROTOCOL")));
-        if (env.containsKey("CA")) {
-            program.addAll(List.of("ssl.truststore.type=PEM", "ssl.truststore.certificates=" + env.get("CA")));
-        }
-        if (env.containsKey("PASSWORD")) {
-            program.add("sasl.mechanism=SCRAM-SHA-512");
-            program.add(
-                    "sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username=\"%s\" password=\"%s\";"
-                            .formatted(env.get("USERNAME"), env.get("PASSWORD")));
-        }
-        Client client = pod.start(program);
+        Client client = pod.start(kafkaClient(env));
         String address = env.get("ADDRESS");
         return new Session(
                 () -> client.ask("in-sync", address, "orders"),
@@ -174,7 +164,7 @@ record Protocol(String image, String refusal, BiFunction<Map<String, String>, St
 
     static final Protocol VALKEY = new Protocol(CLIENT, "WRONGPASS|NOPERM", (env, pod) -> {
         Client client = pod.start(withCa(env, "client", "redis", env.get("USERNAME") + ":" + env.get("PASSWORD")));
-        String address = env.get("SENTINEL_MASTER") + "@" + env.get("ADDRESS");
+        String address = (env.containsKey("SENTINEL_MASTER") ? env.get("SENTINEL_MASTER") + "@" : "") + env.get("ADDRESS");
         return new Session(
                 () -> client.ask("write", address, "orders:first", "x"),
                 number -> client.ask("write", address, "orders:" + number, "x"),
@@ -204,6 +194,21 @@ record Protocol(String image, String refusal, BiFunction<Map<String, String>, St
                         number -> query.apply("INSERT INTO numbers VALUES (" + number + ")"),
                         () -> query.apply("TABLE numbers"));
             });
+
+    /** Returns the command of a Kafka client with these variables. */
+    static List<String> kafkaClient(Map<String, String> env) {
+        List<String> program = new ArrayList<>(List.of("client", "kafka", "security.protocol=" + env.get("PROTOCOL")));
+        if (env.containsKey("CA")) {
+            program.addAll(List.of("ssl.truststore.type=PEM", "ssl.truststore.certificates=" + env.get("CA")));
+        }
+        if (env.containsKey("PASSWORD")) {
+            program.add("sasl.mechanism=SCRAM-SHA-512");
+            program.add(
+                    "sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username=\"%s\" password=\"%s\";"
+                            .formatted(env.get("USERNAME"), env.get("PASSWORD")));
+        }
+        return program;
+    }
 
     private static List<String> withCa(Map<String, String> env, String... words) {
         List<String> program = new ArrayList<>(List.of(words));

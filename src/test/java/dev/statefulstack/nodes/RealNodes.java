@@ -147,19 +147,23 @@ public final class RealNodes {
     /** Begins to start it. The process ends when the cluster does. */
     Process hold() throws IOException {
         GivenCluster.skipTest("it starts a cluster");
-        String missing = call("missing").success().strip();
+        leaveOutIf("tests on real nodes", call("missing").success().strip());
+        return script("hold", Long.toString(ProcessHandle.current().pid()))
+                .redirectErrorStream(true)
+                .redirectOutput(Path.of(folder + ".log").toFile())
+                .start();
+    }
+
+    /** Aborts the test if the machine lacks something, or fails it in CI. */
+    static void leaveOutIf(String tests, String missing) {
         if (!missing.isEmpty()) {
-            String said = "tests on real nodes are left out: " + missing;
+            String said = tests + " are left out: " + missing;
             System.out.println(said);
             if ("true".equals(System.getenv("CI"))) {
                 throw new AssertionError("in CI nothing is left out. " + said);
             }
             throw new TestAbortedException(said);
         }
-        return script("hold", Long.toString(ProcessHandle.current().pid()))
-                .redirectErrorStream(true)
-                .redirectOutput(Path.of(folder + ".log").toFile())
-                .start();
     }
 
     /** What the scripts that start it have printed. */
@@ -228,7 +232,7 @@ public final class RealNodes {
     }
 
     /** Java would say on its standard error that it has read them. */
-    private static ProcessBuilder withoutJavaOptions(ProcessBuilder builder) {
+    static ProcessBuilder withoutJavaOptions(ProcessBuilder builder) {
         builder.environment().remove("JAVA_TOOL_OPTIONS");
         return builder;
     }
@@ -237,7 +241,7 @@ public final class RealNodes {
         return call(script(arguments), LONG);
     }
 
-    private static Result call(ProcessBuilder builder, Duration limit) {
+    static Result call(ProcessBuilder builder, Duration limit) {
         try {
             Path out = Files.createTempFile("nodes", ".out");
             Path err = Files.createTempFile("nodes", ".err");
