@@ -46,7 +46,7 @@ class ComposeDockerTest {
     /** Its init container and its sidecar each save the variable where the server serves it. */
     private static final String CUSTOM = """
             var sidecar = new ContainerBuilder().withName("sidecar").withImage("busybox:1.37.0-musl")
-                .withCommand("sh", "-c", "until wget -qO /tmp/copy localhost:8080/init; do sleep 0.2; done; exec httpd -f -p 8081 -h /tmp")
+                .withCommand("sh", "-c", "until wget -qO /dev/shm/copy localhost:8080/init; do sleep 0.2; done; exec httpd -f -p 8081 -h /dev/shm")
                 .withNewReadinessProbe().withNewHttpGet().withPath("/copy").withNewPort(8081).endHttpGet().endReadinessProbe()
                 .withNewSecurityContext().withAllowPrivilegeEscalation(false).withNewCapabilities().addToDrop("ALL").endCapabilities()
                 .endSecurityContext().build();
@@ -158,7 +158,8 @@ class ComposeDockerTest {
 
         run.write(script(
                         List.of(
-                                Server.of(KAFKA).with(".topic(\"orders.new\", 2).config(\"log.retention.hours\", \"77\")"),
+                                Server.of(KAFKA)
+                                        .with(".topic(\"orders.new\", 2).config(\"log.retention.hours\", \"77\")"),
                                 Server.of(POSTGRESQL).with(".config(\"max_connections\", \"77\")"),
                                 Server.of(VALKEY)),
                         true)
@@ -194,7 +195,7 @@ class ComposeDockerTest {
         run.disconnect();
     }
 
-    /** The application's migrations create the table after the first start. */
+    /** The application's migrations create the table after the first start. No CronJob repeats the Job, so a second {@code up} does. */
     @Tag("extended")
     @Test
     void aCaptureDeliversARowToItsTopic() throws IOException {
@@ -210,15 +211,17 @@ class ComposeDockerTest {
         run.up();
 
         sql("CREATE TABLE outbox (id int PRIMARY KEY, note text); INSERT INTO outbox VALUES (1, 'first row')");
+        run.up();
+        sql("INSERT INTO outbox VALUES (2, 'second row')");
 
         Client consumer = kafka("orders");
         String address = address("kafka");
         Await.success(
-                "the row arrives",
-                Duration.ofMinutes(3),
+                "the rows arrive",
+                Duration.ofMinutes(2),
                 Scenario.PAUSE,
                 () -> assertThat(consumer.ask("all", address, "connect.db.orders.public.outbox"))
-                        .contains("first row"));
+                        .contains("first row", "second row"));
     }
 
     @Tag("extended")

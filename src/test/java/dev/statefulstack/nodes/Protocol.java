@@ -164,7 +164,8 @@ record Protocol(String image, String refusal, BiFunction<Map<String, String>, St
 
     static final Protocol VALKEY = new Protocol(CLIENT, "WRONGPASS|NOPERM", (env, pod) -> {
         Client client = pod.start(withCa(env, "client", "redis", env.get("USERNAME") + ":" + env.get("PASSWORD")));
-        String address = (env.containsKey("SENTINEL_MASTER") ? env.get("SENTINEL_MASTER") + "@" : "") + env.get("ADDRESS");
+        String address =
+                (env.containsKey("SENTINEL_MASTER") ? env.get("SENTINEL_MASTER") + "@" : "") + env.get("ADDRESS");
         return new Session(
                 () -> client.ask("write", address, "orders:first", "x"),
                 number -> client.ask("write", address, "orders:" + number, "x"),
