@@ -172,7 +172,7 @@ import() {
     mkdir -p "$work"
     hashes=()
     for note in $(jq -r '.layers[].digest[7:]' "$blobs/$manifest"); do
-      hash=$(tar -C "$(tar -xOf "$blobs/$note" .files)" --numeric-owner -c . | tee "$work/layer" | openssl dgst -sha256 -r | cut -d' ' -f1)
+      hash=$(pack "$(tar -xOf "$blobs/$note" .files)" | tee "$work/layer" | openssl dgst -sha256 -r | cut -d' ' -f1)
       mv "$work/layer" "$work/$hash"
       hashes+=("$hash")
     done
@@ -182,6 +182,11 @@ import() {
     tar -C "$work" -c . | (run docker load --quiet)
     rm -r "$work"
   done
+}
+
+# pack FOLDER: a cluster may link its files meanwhile. tar takes that for a change, and exits with code 1.
+pack() {
+  tar -C "$1" --numeric-owner --warning=no-file-changed -c . || [ $? -eq 1 ]
 }
 
 # defaults NAME: the system's default images. The build keeps its whole golden files up to date, and they set no image.

@@ -85,6 +85,8 @@ record Protocol(String image, String refusal, BiFunction<Map<String, String>, St
         if (env.containsKey("CA")) {
             program.add("-Dzookeeper.client.secure=true");
             program.add("-Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty");
+            // ZooKeeper cannot tell the type from the name ca.crt.
+            program.add("-Dzookeeper.ssl.trustStore.type=PEM");
             program.add("-Dzookeeper.ssl.trustStore.location=" + pod.file(env.get("CA")));
         }
         if (env.containsKey("CERTIFICATE")) {
