@@ -199,7 +199,7 @@ class ComposeDockerTest {
     @Tag("extended")
     @Test
     void aCaptureDeliversARowToItsTopic() throws IOException {
-        engine.load(List.of("client", "kafka", "postgresql", "kafka-connect"));
+        engine.load(List.of("client", "kafka", "postgresql", "etcd", "kafka-connect"));
         run.write("""
                 var kafka = StatefulStack.kafka("kafka").namespace("shop");
                 var db = StatefulStack.postgresql("db").namespace("shop");
@@ -310,6 +310,10 @@ class ComposeDockerTest {
     private void check(List<Server> servers, boolean isSecure) throws IOException {
         List<String> images = new ArrayList<>(List.of("client"));
         servers.forEach(server -> images.add(server.system().script()));
+        if (images.contains(POSTGRESQL.script())) {
+            // Patroni keeps its lock there.
+            images.add(ETCD.script());
+        }
         engine.load(images);
         run.write(script(servers, isSecure));
         run.up();
