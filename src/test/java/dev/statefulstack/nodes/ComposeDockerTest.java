@@ -164,7 +164,7 @@ class ComposeDockerTest {
                                 Server.of(VALKEY)),
                         true)
                 .replace("billing.uses(kafka", "billing.uses(kafka, Grant.read(\"orders\")")
-                .replace("billing.uses(cache", "billing.uses(cache, Grant.readPrefix(\"orders:\")"));
+                .replace("billing.uses(cache", "billing.uses(cache, Grant.allKeys()"));
         run.up();
         checkChanges(kept);
 
