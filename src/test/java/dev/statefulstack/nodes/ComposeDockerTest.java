@@ -211,7 +211,6 @@ class ComposeDockerTest {
         run.up();
 
         sql("CREATE TABLE outbox (id int PRIMARY KEY, note text); INSERT INTO outbox VALUES (1, 'first row')");
-        run.up();
         sql("INSERT INTO outbox VALUES (2, 'second row')");
 
         Client consumer = kafka("orders");

@@ -128,11 +128,12 @@ final class Javadocs {
                         ? link.getReference().getSignature()
                         : link.getLabel().toString();
                 text.append(
-                        link.getKind() == DocTree.Kind.LINK_PLAIN && !link.getLabel().isEmpty()
+                        link.getKind() == DocTree.Kind.LINK_PLAIN
+                                        && !link.getLabel().isEmpty()
                                 ? label
                                 : label.startsWith("#")
-                                ? "`." + label.substring(1).replaceAll("\\(.*", "") + "`"
-                                : "`" + label.replace('#', '.') + "`");
+                                        ? "`." + label.substring(1).replaceAll("\\(.*", "") + "`"
+                                        : "`" + label.replace('#', '.') + "`");
             } else {
                 text.append(part.toString().replace("<code>", "`").replace("</code>", "`"));
             }

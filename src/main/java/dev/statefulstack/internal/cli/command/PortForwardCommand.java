@@ -37,7 +37,10 @@ final class PortForwardCommand extends CommandBase {
     @Mixin
     private final DestinationOptions destination = new DestinationOptions();
 
-    @Option(names = "--port", paramLabel = "PORT", description = "The local port. Default: a free one; for Kafka, the one that its broker advertises")
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            description = "The local port. Default: a free one; for Kafka, the one that its broker advertises")
     private int port;
 
     @Option(

@@ -52,7 +52,8 @@ final class ApplicationVariables {
             String key = Nodes.text(secret, "key");
             if (variable.get("valueFrom") == null) {
                 texts.put(Nodes.text(variable, "name"), Nodes.text(variable, "value"));
-            } else if (account != null && Nodes.text(secret, "name").equals(account.key().secret())
+            } else if (account != null
+                    && Nodes.text(secret, "name").equals(account.key().secret())
                     && List.of(SecurePaths.USERNAME, account.key().key()).contains(key)) {
                 credentials.put(
                         Nodes.text(variable, "name"),
@@ -97,7 +98,8 @@ final class ApplicationVariables {
         return ExternalPods.andWorkloadsIn(objects).stream()
                 .filter(each -> each.document().isGenerated()
                         && each.document().stack().equals(name)
-                        && (account == null || each.secrets().contains(account.key().secret())))
+                        && (account == null
+                                || each.secrets().contains(account.key().secret())))
                 .map(each -> new ApplicationVariables(server, account, each))
                 .filter(each ->
                         each.hosts().matcher(each.plain(Connection.ADDRESS)).matches())

@@ -116,11 +116,12 @@ public final class PortForward {
                     : acceptsLocalhost
                             ? LOCALHOST
                             : certifiedName.apply(Server.of(member.set()).host(member.name()));
-            boolean needsEntry = advertised == null && !acceptsLocalhost && first.host().isEmpty();
+            boolean needsEntry =
+                    advertised == null && !acceptsLocalhost && first.host().isEmpty();
             String path = file.write(host, Objects.requireNonNull(localPorts.get(first.port())), ca);
             announce(member, forwarding, ca);
-            out.print(Printable.text(line("env", path)
-                    + line("hosts", needsEntry ? Forwarding.LOOPBACK + " " + host : "")));
+            out.print(Printable.text(
+                    line("env", path) + line("hosts", needsEntry ? Forwarding.LOOPBACK + " " + host : "")));
             out.flush();
         });
     }

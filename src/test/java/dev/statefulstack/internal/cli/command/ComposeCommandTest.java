@@ -27,13 +27,21 @@ public class ComposeCommandTest {
         @Override
         public List<Environment> environments() {
             EtcdStack etcd = StatefulStack.etcd("etcd").namespace("shop");
-            ApplicationStack orders = StatefulStack.externalApplication("orders").namespace("shop");
-            ApplicationStack idle = StatefulStack.deployment("idle").namespace("shop").image("example.com/idle:1");
+            ApplicationStack orders =
+                    StatefulStack.externalApplication("orders").namespace("shop");
+            ApplicationStack idle =
+                    StatefulStack.deployment("idle").namespace("shop").image("example.com/idle:1");
             return List.of(
                     Environment.of("staging", etcd.envFromSecret("TOKEN", "api", "token"), orders.uses(etcd), idle),
-                    Environment.of("twins", etcd, orders.uses(etcd), orders.namespace("web").login("web").uses(etcd)),
+                    Environment.of(
+                            "twins",
+                            etcd,
+                            orders.uses(etcd),
+                            orders.namespace("web").login("web").uses(etcd)),
                     Environment.of("empty", idle),
-                    Environment.of("wrong", StatefulStack.kafka("kafka").namespace("shop").topic("a b", 1)));
+                    Environment.of(
+                            "wrong",
+                            StatefulStack.kafka("kafka").namespace("shop").topic("a b", 1)));
         }
     }
 
@@ -44,7 +52,8 @@ public class ComposeCommandTest {
     private Path folder;
 
     private int compose(Path output, String arguments) {
-        List<String> words = new ArrayList<>(List.of("compose", "--provider=" + Platform.class.getName(), "--output=" + output));
+        List<String> words =
+                new ArrayList<>(List.of("compose", "--provider=" + Platform.class.getName(), "--output=" + output));
         words.addAll(arguments.isEmpty() ? List.of() : List.of(arguments.split(" ", -1)));
         return Main.run(
                 new PrintStream(out, true, StandardCharsets.UTF_8),
@@ -54,9 +63,12 @@ public class ComposeCommandTest {
 
     @Test
     void itPrintsThePortsAndTheNextCommandAndWarnsOnStandardError() throws IOException {
-        assertThat(compose(folder, "--environment=staging --application=orders")).isZero();
+        assertThat(compose(folder, "--environment=staging --application=orders"))
+                .isZero();
 
-        assertThat(out.toString(StandardCharsets.UTF_8).replace(folder.toString(), "DIR").replaceAll(":\\d+", ":PORT"))
+        assertThat(out.toString(StandardCharsets.UTF_8)
+                        .replace(folder.toString(), "DIR")
+                        .replaceAll(":\\d+", ":PORT"))
                 .isEqualTo("""
                         Wrote DIR/compose.yaml
                           etcd  localhost:PORT
@@ -64,7 +76,9 @@ public class ComposeCommandTest {
                         Start the servers: docker compose --project-directory DIR up --wait
                         """);
         assertThat(err.toString(StandardCharsets.UTF_8))
-                .contains("compose-secret-unknown", folder.resolve("secrets/shop/api/token").toString())
+                .contains(
+                        "compose-secret-unknown",
+                        folder.resolve("secrets/shop/api/token").toString())
                 .doesNotContain(Files.readString(folder.resolve("secrets/shop/api/token")));
     }
 

@@ -1,6 +1,7 @@
 package dev.statefulstack.internal.systems.connect.ops;
 
 import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.internal.manifest.Document;
 import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.manifest.Workload;
 import dev.statefulstack.internal.model.SecurePaths;
@@ -8,6 +9,7 @@ import dev.statefulstack.internal.ops.health.Account;
 import dev.statefulstack.internal.ops.health.ClientShell;
 import dev.statefulstack.internal.ops.health.Forwarding;
 import dev.statefulstack.internal.ops.health.HealthCheck;
+import dev.statefulstack.internal.ops.health.LocalHost;
 import dev.statefulstack.internal.ops.health.LoginShell;
 import dev.statefulstack.internal.ops.health.RoleCheck;
 import dev.statefulstack.internal.ops.health.StackOps;
@@ -65,6 +67,11 @@ public record ConnectOps(StackSpec spec) implements StackOps {
     @Override
     public LoginShell shellAs(Workload set, String pod, Account account) {
         throw new UnusableInputException("Kafka Connect has no logins\n  fix: run the command without one");
+    }
+
+    @Override
+    public List<Document> local(List<Document> stack, LocalHost host) {
+        return LocalCaptures.in(stack);
     }
 
     @Override

@@ -109,7 +109,8 @@ final class ForwardedListener {
     /** Returns the port on which the pod listens; 0 if it is unknown. */
     private int inPod(ListenerAddress advertised) {
         return broker.listeners().stream()
-                .filter(each -> each.name().equals(advertised.name()) && each.port().matches("\\d{1,5}"))
+                .filter(each ->
+                        each.name().equals(advertised.name()) && each.port().matches("\\d{1,5}"))
                 .mapToInt(each -> Integer.parseInt(each.port()))
                 .findFirst()
                 .orElse(0);
