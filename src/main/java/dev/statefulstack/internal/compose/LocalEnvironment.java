@@ -161,6 +161,11 @@ public final class LocalEnvironment {
         return applications;
     }
 
+    /** Returns the selected applications as {@code NAMESPACE/NAME}, sorted. */
+    public List<String> applicationIds() {
+        return applications.stream().map(LocalStack::id).sorted().toList();
+    }
+
     List<Finding> findings() {
         return findings;
     }

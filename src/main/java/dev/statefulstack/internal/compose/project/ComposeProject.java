@@ -58,6 +58,7 @@ public final class ComposeProject {
     private final Set<String> written = new HashSet<>();
     private final List<Finding> findings = new ArrayList<>();
     private final List<Path> applicationFiles = new ArrayList<>();
+    private final LocalSecrets secrets;
     private final ComposeFile file;
     private final String name;
 
@@ -80,7 +81,7 @@ public final class ComposeProject {
         Files.createDirectories(directory);
         setMode(directory, "rwx------");
         write(IGNORE, HEADER + "*\n");
-        LocalSecrets secrets = new LocalSecrets(directory.resolve(SECRETS));
+        secrets = new LocalSecrets(directory.resolve(SECRETS));
         try {
             request.secrets().forEach((path, value) -> {
                 int slash = path.lastIndexOf('/');
@@ -205,6 +206,11 @@ public final class ComposeProject {
 
     public ComposeFile file() {
         return file;
+    }
+
+    /** Returns the values of all Secrets by {@code NAMESPACE/NAME}, and key. */
+    public Map<String, Map<String, byte[]>> secrets() {
+        return secrets.values();
     }
 
     /** Returns the warnings about what differs from the declarations. */
