@@ -57,6 +57,7 @@
     <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <junit.version>6.1.3</junit.version>
+    <testcontainers.version>2.0.5</testcontainers.version>
     <archunit.version>1.5.1</archunit.version>
     <japicmp.version>1.1.0</japicmp.version>
     <kafka.version>4.4.0</kafka.version>
@@ -169,6 +170,20 @@
       <artifactId>bcpkix-jdk18on</artifactId>
       <version>${bouncycastle.version}</version>
       <optional>true</optional>
+    </dependency>
+
+    <!-- For LocalServers, whose users add them. Unlike optional ones, they reach neither the packed command nor the Maven plugin. -->
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-api</artifactId>
+      <version>${junit.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.testcontainers</groupId>
+      <artifactId>testcontainers</artifactId>
+      <version>${testcontainers.version}</version>
+      <scope>provided</scope>
     </dependency>
 
     <!-- For Maven's goals. Maven provides these, so they reach no user of the library. -->
@@ -622,6 +637,10 @@
             </goals>
             <configuration>
               <projectsDirectory>examples</projectsDirectory>
+              <pomExcludes>
+                <!-- Its test needs a Docker engine: src/nodes/orders.sh. -->
+                <pomExclude>orders/pom.xml</pomExclude>
+              </pomExcludes>
               <cloneProjectsTo>${project.build.directory}/it/examples</cloneProjectsTo>
               <goals>
                 <goal>verify</goal>
@@ -908,6 +927,7 @@
                 <include>dev/statefulstack/elasticsearch/ElasticsearchImage.java</include>
                 <include>dev/statefulstack/elasticsearch/ElasticsearchStack.java</include>
                 <include>dev/statefulstack/etcd/EtcdStack.java</include>
+                <include>dev/statefulstack/junit/LocalServers.java</include>
                 <include>dev/statefulstack/kafka/DeclaredTopic.java</include>
                 <include>dev/statefulstack/kafka/ExternalAccess.java</include>
                 <include>dev/statefulstack/kafka/KafkaImage.java</include>

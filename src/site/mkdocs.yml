@@ -75,6 +75,7 @@ nav:
   - Applications:
       - applications/applications.md
       - applications/deployed-elsewhere.md
+      - applications/test-your-service.md
       - applications/frameworks.md
   - Deploy:
       - deploy/checklist.md

@@ -93,6 +93,8 @@ class ArchitectureTest {
             internal.ops.status
             internal.ops.shell
             internal.compose.project
+            internal.junit
+            junit
             script internal.cli.script
             internal.cli.project
             internal.cli.command
@@ -125,7 +127,7 @@ class ArchitectureTest {
     static final ArchRule onlyTheFrontEndsUseTheCatalog = mayUse(
             "the systems that they are given",
             (from, to) -> !folder(to).matches("internal.systems.(catalog|others)")
-                    || folder(from).matches("ROOT|internal.cli.command|internal.systems.(catalog|others)"));
+                    || folder(from).matches("ROOT|internal.cli.command|internal.junit|internal.systems.(catalog|others)"));
 
     @ArchTest
     static void packagesAreSmall(JavaClasses classes) {
@@ -147,11 +149,11 @@ class ArchitectureTest {
     static final ArchRule internalPathsNeedNoAnnotation =
             noClasses().that().resideInAPackage(ROOT + ".internal..").should().beAnnotatedWith(Internal.class);
 
-    /** Kustomize and git have their own callers. */
+    /** Kustomize, git and Docker have their own callers. */
     @ArchTest
     static final ArchRule onlyTheClientRunsKubectl = noClasses()
             .that()
-            .resideOutsideOfPackages("..cluster", "..kustomize", "..files")
+            .resideOutsideOfPackages("..cluster", "..kustomize", "..files", "..junit")
             .and()
             .doNotHaveFullyQualifiedName(ROOT + ".internal.plan.input.Git")
             .should()
@@ -175,6 +177,33 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAPackage("org.bouncycastle..");
+
+    /** Users do not inherit it, and a missing one must get our message. */
+    @ArchTest
+    static final ArchRule onlyOneClassUsesTestcontainers = noClasses()
+            .that()
+            .doNotHaveSimpleName("TestcontainersEngine")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("org.testcontainers..", "com.github.dockerjava..");
+
+    /** The command and the goals run without JUnit. No layer above may load the extension. */
+    @ArchTest
+    static final ArchRule onlyTheExtensionUsesJUnit = noClasses()
+            .that()
+            .resideOutsideOfPackage(ROOT + ".junit")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("org.junit..", ROOT + ".junit");
+
+    /** Its class loader may be closed when it runs. */
+    @ArchTest
+    static final ArchRule theCleanupUsesOnlyTheJdk = classes()
+            .that()
+            .haveSimpleName("ExitCleanup")
+            .should()
+            .onlyDependOnClassesThat()
+            .resideInAPackage("java..");
 
     /** The library that a goal runs is another copy, so a reference to a class of ours would be to the wrong one. */
     @ArchTest
@@ -226,6 +255,7 @@ class ArchitectureTest {
                     "..script",
                     ROOT + ".internal.maven..",
                     "..files",
+                    "..junit",
                     "..secrets",
                     "..backups",
                     "..doctor",
@@ -266,6 +296,9 @@ class ArchitectureTest {
             .haveNameNotMatching(".*\\.(Main|Commands|StandardOutput|UserCode)")
             .and()
             .doNotHaveFullyQualifiedName(ROOT + ".internal.maven.GoalOutput")
+            // It prints in a test's JVM, when loggers have shut down.
+            .and()
+            .doNotHaveSimpleName("ExitCleanup")
             .should()
             .accessField(System.class, "out")
             .orShould()

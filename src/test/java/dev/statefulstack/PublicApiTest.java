@@ -11,6 +11,7 @@ import dev.statefulstack.internal.Internal;
 import dev.statefulstack.internal.findings.Rule;
 import dev.statefulstack.internal.manifest.ManifestCheck;
 import dev.statefulstack.internal.systems.catalog.SystemChecks;
+import dev.statefulstack.junit.LocalServers;
 import dev.statefulstack.plan.Env;
 import dev.statefulstack.script.Scripts;
 import dev.statefulstack.stack.InvalidStackException;
@@ -56,6 +57,7 @@ class PublicApiTest {
             StatefulStack.class,
             Changes.class,
             Scripts.class,
+            LocalServers.class,
             StackProvider.class,
             Env.Self.class,
             InvalidStackException.class,

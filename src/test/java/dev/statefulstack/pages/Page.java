@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  *   <li>{@code sh} blocks run in the files' directory. A preceding comment can give the exit code ({@code ends with 1}), setup
  *       commands ({@code first ...}), or what runs the block instead ({@code run by ...})
  *   <li>a block with the comment {@code output} shows what the preceding commands print
- *   <li>{@code java} blocks without a title are script statements
+ *   <li>{@code java} blocks without a title are script statements, unless the comment {@code excerpt} precedes them
  *   <li>{@code yaml} and {@code xml} blocks without a title are excerpts of a file on the page or in this repository
  * </ul>
  *
@@ -130,7 +130,7 @@ public record Page(Path file, String text) {
     }
 
     private static boolean isStatements(Block block) {
-        return block.language().equals("java") && block.title().isEmpty();
+        return block.language().equals("java") && block.title().isEmpty() && !block.note().equals("excerpt");
     }
 
     public boolean hasStatements() {

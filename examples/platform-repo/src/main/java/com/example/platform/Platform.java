@@ -32,4 +32,9 @@ public final class Platform implements StackProvider {
                 .backup(Backup.toS3("s3://example-backups/" + name, "s3-keys"))
                 .require("backups", "every database needs a backup", PostgreSqlStack.class, db -> db.backup().isPresent());
     }
+
+    /** Returns staging with all teams' services, for their tests. */
+    public static Environment staging() {
+        return Environment.join("staging", new Platform(), new Checkout(), new Growth());
+    }
 }
