@@ -20,10 +20,15 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Rewrites the ConfigMap references in generated objects, including those that edits added. */
 public final class ConfigReferences {
+    /** In a Quarkus test, Quarkus's BOM selects fabric8 7, which lacks the field. */
+    private static final boolean HAS_DEFAULT_USER = Stream.of(ProjectedVolumeSource.class.getDeclaredFields())
+            .anyMatch(field -> field.getName().equals("defaultUser"));
+
     private ConfigReferences() {}
 
     public static void rename(List<HasMetadata> resources, UnaryOperator<String> rename) {
@@ -57,12 +62,7 @@ public final class ConfigReferences {
 
     private static Volume projected(Volume volume, Predicate<String> isSource, String target, Set<String> moved) {
         ConfigMapVolumeSource whole = volume.getConfigMap();
-        ProjectedVolumeSource before = whole == null
-                ? volume.getProjected()
-                : new ProjectedVolumeSource(
-                        whole.getDefaultMode(),
-                        whole.getDefaultUser(),
-                        List.of(source(whole.getName(), present(whole.getItems()), whole.getOptional())));
+        ProjectedVolumeSource before = whole == null ? volume.getProjected() : asProjected(whole);
         if (before == null) {
             return volume;
         }
@@ -88,8 +88,24 @@ public final class ConfigReferences {
         }
         Volume joined = new Volume();
         joined.setName(volume.getName());
-        joined.setProjected(new ProjectedVolumeSource(before.getDefaultMode(), before.getDefaultUser(), sources));
+        ProjectedVolumeSource after = new ProjectedVolumeSource();
+        after.setDefaultMode(before.getDefaultMode());
+        if (HAS_DEFAULT_USER) {
+            after.setDefaultUser(before.getDefaultUser());
+        }
+        after.setSources(sources);
+        joined.setProjected(after);
         return joined;
+    }
+
+    private static ProjectedVolumeSource asProjected(ConfigMapVolumeSource whole) {
+        ProjectedVolumeSource projected = new ProjectedVolumeSource();
+        projected.setDefaultMode(whole.getDefaultMode());
+        if (HAS_DEFAULT_USER) {
+            projected.setDefaultUser(whole.getDefaultUser());
+        }
+        projected.setSources(List.of(source(whole.getName(), present(whole.getItems()), whole.getOptional())));
+        return projected;
     }
 
     private static VolumeProjection source(String name, List<KeyToPath> items, @Nullable Boolean isOptional) {
