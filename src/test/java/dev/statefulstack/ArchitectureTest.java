@@ -127,7 +127,8 @@ class ArchitectureTest {
     static final ArchRule onlyTheFrontEndsUseTheCatalog = mayUse(
             "the systems that they are given",
             (from, to) -> !folder(to).matches("internal.systems.(catalog|others)")
-                    || folder(from).matches("ROOT|internal.cli.command|internal.junit|internal.systems.(catalog|others)"));
+                    || folder(from)
+                            .matches("ROOT|internal.cli.command|internal.junit|internal.systems.(catalog|others)"));
 
     @ArchTest
     static void packagesAreSmall(JavaClasses classes) {

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  */
 @CheckReturnValue
 public final class LocalServers implements BeforeAllCallback, BeforeEachCallback {
-    private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(10);
 
     private final DeclaredEnvironment environment;
     private final List<String> applications;
@@ -106,14 +106,14 @@ public final class LocalServers implements BeforeAllCallback, BeforeEachCallback
     }
 
     /**
-     * Sets how long the start may take, including image pulls. Default: 5 minutes.
+     * Sets how long the start may take, including image pulls. Default: 10 minutes.
      *
      * @throws IllegalArgumentException if it is under a second
      */
     public LocalServers startTimeout(Duration timeout) {
         if (timeout.toSeconds() < 1) {
             throw new IllegalArgumentException(
-                    "the start timeout is under a second\n  fix: pass a longer one, such as Duration.ofMinutes(10)");
+                    "the start timeout is under a second\n  fix: pass a longer one, such as Duration.ofMinutes(20)");
         }
         return new LocalServers(environment, applications, secrets, timeout);
     }

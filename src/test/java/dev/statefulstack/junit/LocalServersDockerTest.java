@@ -3,10 +3,10 @@ package dev.statefulstack.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.statefulstack.script.Processes;
 import dev.statefulstack.StatefulStack;
 import dev.statefulstack.custom.CustomStack;
 import dev.statefulstack.plan.Probe;
+import dev.statefulstack.script.Processes;
 import dev.statefulstack.stack.Environment;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +37,8 @@ class LocalServersDockerTest {
     }
 
     private static LocalServers of(CustomStack server) {
-        var client = StatefulStack.externalApplication("client").namespace("test").uses(server);
+        var client =
+                StatefulStack.externalApplication("client").namespace("test").uses(server);
         return LocalServers.of(Environment.only(server, client)).secret("test/license", "key", "open sesame");
     }
 
@@ -61,7 +62,6 @@ class LocalServersDockerTest {
 
     @Test
     void classLoadersShareTheServersAndTheExitRemovesEverything(@TempDir Path temporary) throws Exception {
-        List<String> before = inDocker();
         Processes.Result result = Processes.run(
                 Path.of("."),
                 Map.of(),
@@ -75,7 +75,8 @@ class LocalServersDockerTest {
 
         assertThat(result.exitCode()).as(result.err()).isZero();
         assertThat(result.err()).containsOnlyOnce("Starting the local servers");
-        assertThat(inDocker()).isEqualTo(before);
+        assertThat(inDocker("project=" + result.err().replaceFirst("(?s).*Compose project (\\S+).*", "$1")))
+                .isEmpty();
         try (var files = Files.list(temporary)) {
             assertThat(files.map(Path::toString)).noneMatch(file -> file.contains("/statefulstack-"));
         }
@@ -84,37 +85,45 @@ class LocalServersDockerTest {
     @Test
     void aServerThatExitsIsNamedWithItsLog() throws Exception {
         assertFails(
+                "broken",
                 of(server("broken", "echo \"rejected $LICENSE\" >&2; exit 3")),
                 "broken exited with code 3. Its log ends with:\n    rejected ***\n");
     }
 
     @Test
     void aFailedJobIsNamedWithItsLog() throws Exception {
-        assertFails(of(echo("seeded").job("seed", "sh", "-c", "echo no such table; exit 4")), "seeded-seed ", "no such table");
+        assertFails(
+                "seeded",
+                of(echo("seeded").job("seed", "sh", "-c", "echo no such table; exit 4")),
+                "seeded-seed ",
+                "no such table");
     }
 
     @Test
     void aTimeoutNamesWhatIsNotReady() throws Exception {
         assertFails(
-                of(server("slow", "echo loading; sleep 600")).startTimeout(Duration.ofSeconds(20)),
-                "not ready within 20 s\n  slow is not ready. Its log ends with:\n    loading\n");
+                "slow",
+                of(server("slow", "echo loading; sleep 600")).startTimeout(Duration.ofSeconds(30)),
+                "not ready within 30 s\n  slow is not ready. Its log ends with:\n    loading\n");
     }
 
     @Test
     void aMissingImageIsNamed() throws Exception {
-        assertFails(of(echo("absent").image("registry.invalid/absent:1")), "the engine lacks registry.invalid/absent:1\n");
+        assertFails(
+                "absent",
+                of(echo("absent").image("registry.invalid/absent:1")),
+                "the engine lacks registry.invalid/absent:1\n");
     }
 
-    private static void assertFails(LocalServers servers, String... parts) throws Exception {
-        List<String> before = inDocker();
+    private static void assertFails(String server, LocalServers servers, String... parts) throws Exception {
         assertThatThrownBy(servers::variables).hasMessageContainingAll(parts);
-        assertThat(inDocker()).isEqualTo(before);
+        assertThat(inDocker("service=" + server)).isEmpty();
     }
 
-    /** Returns the containers, volumes and networks of all Compose projects. */
-    private static List<String> inDocker() throws Exception {
+    /** Returns the containers, volumes and networks with this label of Compose. Other tests may share the engine. */
+    private static List<String> inDocker(String label) throws Exception {
         String list = "for kind in 'ps --all' 'volume ls' 'network ls'; do"
-                + " docker $kind --quiet --filter label=com.docker.compose.project || exit; done";
+                + " docker $kind --quiet --filter label=com.docker.compose." + label + " || exit; done";
         Processes.Result result = Processes.run(Path.of("."), Map.of(), List.of("sh", "-c", list));
         assertThat(result.exitCode()).as(result.err()).isZero();
         return result.out().lines().sorted().toList();

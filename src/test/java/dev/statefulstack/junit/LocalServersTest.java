@@ -26,7 +26,9 @@ class LocalServersTest {
     private static final LocalServers SERVERS = LocalServers.of(Environment.only(
                     CACHE,
                     StatefulStack.externalApplication("cart").namespace("shop").uses(CACHE),
-                    StatefulStack.externalApplication("search").namespace("shop").uses(CACHE))
+                    StatefulStack.externalApplication("search")
+                            .namespace("shop")
+                            .uses(CACHE))
             .secure());
 
     static List<Arguments> mistakes() {

@@ -24,7 +24,9 @@ final class OtherLoader {
             }
         }
         try (var loader = new URLClassLoader(path.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
-            return ((Supplier<?>) loader.loadClass(code.getName()).getConstructor().newInstance()).get();
+            return ((Supplier<?>)
+                            loader.loadClass(code.getName()).getConstructor().newInstance())
+                    .get();
         }
     }
 }

@@ -130,7 +130,9 @@ public record Page(Path file, String text) {
     }
 
     private static boolean isStatements(Block block) {
-        return block.language().equals("java") && block.title().isEmpty() && !block.note().equals("excerpt");
+        return block.language().equals("java")
+                && block.title().isEmpty()
+                && !block.note().equals("excerpt");
     }
 
     public boolean hasStatements() {

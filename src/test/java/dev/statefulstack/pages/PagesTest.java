@@ -89,7 +89,8 @@ class PagesTest {
     private static boolean isExcerpt(Block block) {
         return block.title().isEmpty()
                 && !block.note().startsWith("run by ")
-                && (List.of("yaml", "xml").contains(block.language()) || block.note().equals("excerpt"));
+                && (List.of("yaml", "xml").contains(block.language())
+                        || block.note().equals("excerpt"));
     }
 
     /** YAML and XML blocks without a file name are excerpts, unless a test runs them. Their indentation is ignored. */

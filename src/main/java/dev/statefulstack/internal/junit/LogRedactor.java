@@ -21,12 +21,14 @@ final class LogRedactor {
 
     LogRedactor(ComposeProject project, List<Document> manifests) {
         this.manifests = manifests;
-        project.secrets().values().forEach(keys -> keys.forEach((key, bytes) -> {
-            // A login's name is in the manifests, and most errors make no sense without it.
-            if (!key.equals("username")) {
-                add(new String(bytes, StandardCharsets.UTF_8).strip());
-            }
-        }));
+        project.secrets()
+                .values()
+                .forEach(keys -> keys.forEach((key, bytes) -> {
+                    // A login's name is in the manifests, and most errors make no sense without it.
+                    if (!key.equals("username")) {
+                        add(new String(bytes, StandardCharsets.UTF_8).strip());
+                    }
+                }));
     }
 
     private void add(String value) {

@@ -107,7 +107,7 @@ public final class ServerStart {
             ComposeRun run = new ComposeRun(engine, project, new LogRedactor(project, environment.documents()));
             engine.reaper().accept(project.name());
             cleanup.setRemoval(run.removal());
-            LOG.log(System.Logger.Level.INFO, "Starting the local servers of " + project.path());
+            LOG.log(System.Logger.Level.INFO, "Starting the local servers as the Compose project " + project.name());
             run.up(timeout);
             return StartOutcome.of(project.file().applications());
         } catch (StartFailure e) {

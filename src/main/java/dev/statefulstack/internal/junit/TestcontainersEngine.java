@@ -11,6 +11,10 @@ final class TestcontainersEngine {
 
     /** Returns the address of the engine that Testcontainers' settings select. It starts no container. */
     static URI address() {
+        Thread thread = Thread.currentThread();
+        ClassLoader context = thread.getContextClassLoader();
+        // It looks up its strategies there, and fails if that loader has another copy of them.
+        thread.setContextClassLoader(DockerClientFactory.class.getClassLoader());
         try {
             return DockerClientFactory.instance().getTransportConfig().getDockerHost();
         } catch (IllegalStateException e) {
@@ -18,6 +22,8 @@ final class TestcontainersEngine {
                     "no Docker engine answers"
                             + "\n  fix: start Docker, and check it with docker version. If it has another socket, set DOCKER_HOST",
                     e);
+        } finally {
+            thread.setContextClassLoader(context);
         }
     }
 

@@ -67,7 +67,8 @@ class ServerStartTest {
                 esac
                 """.formatted(folder, cases));
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
-        return new DockerEngine(program.toString(), URI.create("unix://" + folder.toUri().getRawPath() + "socket"), reaped::add);
+        return new DockerEngine(
+                program.toString(), URI.create("unix://" + folder.toUri().getRawPath() + "socket"), reaped::add);
     }
 
     private List<String> calls(String command) throws IOException {
@@ -129,7 +130,8 @@ class ServerStartTest {
                 *' ps '*) printf 'prepare_volumes|exited|0|\\nevents|running|0|healthy\\nevents-reconcile|exited|3|\\n';;
                 *' logs '*) seq 100; echo "rejected x$(cat "$project/secrets/data/license/key")x";;""");
         for (int i = 0; i < 2; i++) {
-            assertThatThrownBy(start(Map.of("data/license/key", "open sesame")).once(() -> engine, TIMEOUT)::checkStarted)
+            assertThatThrownBy(
+                            start(Map.of("data/license/key", "open sesame")).once(() -> engine, TIMEOUT)::checkStarted)
                     .hasMessageStartingWith("the local servers did not start\n"
                             + "  events-reconcile exited with code 3. Its log ends with:\n    82\n")
                     .hasMessageContaining("    100\n    rejected x***x\n  fix: ");

@@ -51,7 +51,7 @@ class OrdersTest {
 
     @Test
     void theServiceHasItsOwnLogin() {
-        assertThat(db.sql("select current_user").query(String.class).single()).isEqualTo("orders");
+        assertThat(db.sql("select session_user").query(String.class).single()).isEqualTo("orders");
     }
 
     @Test
