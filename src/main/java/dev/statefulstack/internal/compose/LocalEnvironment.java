@@ -54,7 +54,7 @@ public final class LocalEnvironment {
      * Generates only what is selected.
      *
      * @param selected applications as {@code [NAMESPACE/]NAME}, whose servers run; none for all
-     * @throws InvalidStackException if one of these stacks has errors
+     * @throws dev.statefulstack.stack.InvalidStackException if one of these stacks has errors
      * @throws UnusableInputException if a name does not match one application, or there is no server
      */
     public LocalEnvironment(DeclaredEnvironment declared, List<String> selected) {

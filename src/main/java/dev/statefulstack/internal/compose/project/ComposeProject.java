@@ -67,7 +67,7 @@ public final class ComposeProject {
      *
      * @param systems by their names in labels
      * @param credentials know the systems' Secrets
-     * @throws InvalidStackException if a stack has errors; nothing is written then
+     * @throws dev.statefulstack.stack.InvalidStackException if a stack has errors; nothing is written then
      * @throws UnusableInputException if the request or the directory cannot be used
      */
     public ComposeProject(
