@@ -55,7 +55,7 @@ public final class LocalEnvironment {
      * Generates only what is selected.
      *
      * @param selected applications as {@code [NAMESPACE/]NAME}, whose servers run; none for all
-     * @throws InvalidStackException if one of these stacks has errors
+     * @throws dev.statefulstack.stack.InvalidStackException if one of these stacks has errors
      * @throws UnusableInputException if a name does not match one application, or there is no server
      */
     public LocalEnvironment(DeclaredEnvironment declared, List<String> selected) {
@@ -160,6 +160,11 @@ public final class LocalEnvironment {
 
     List<LocalStack> applications() {
         return applications;
+    }
+
+    /** Returns the selected applications as {@code NAMESPACE/NAME}, sorted. */
+    public List<String> applicationIds() {
+        return applications.stream().map(LocalStack::id).sorted().toList();
     }
 
     List<Finding> findings() {
