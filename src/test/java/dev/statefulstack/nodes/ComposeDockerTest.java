@@ -195,7 +195,7 @@ class ComposeDockerTest {
         run.disconnect();
     }
 
-    /** The application's migrations create the table after the first start. No CronJob repeats the Job, so a second {@code up} does. */
+    /** The application's migrations create the table after the first start. */
     @Tag("extended")
     @Test
     void aCaptureDeliversARowToItsTopic() throws IOException {

@@ -5,12 +5,14 @@ import dev.statefulstack.internal.manifest.EmbeddedJson;
 import dev.statefulstack.internal.manifest.Nodes;
 import dev.statefulstack.internal.manifest.PodEdits;
 import dev.statefulstack.internal.manifest.Workload;
+import dev.statefulstack.internal.model.EnvReferences;
 import dev.statefulstack.internal.ops.health.LocalHost;
 import dev.statefulstack.internal.systems.postgresql.Patroni;
 import dev.statefulstack.internal.text.tree.MapNode;
 import dev.statefulstack.internal.text.tree.Node;
 import dev.statefulstack.internal.text.tree.ScalarNode;
 import dev.statefulstack.internal.text.tree.Trees;
+import dev.statefulstack.internal.text.values.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -78,19 +80,15 @@ final class LocalLockStore {
         return PodEdits.withMainContainer(
                         withoutToken,
                         container -> PodEdits.withVariable(container, Patroni.ETCD, store + ":" + PORT)
-                                .withEntry("readinessProbe", withCurl(container.get("readinessProbe"))))
+                                .withEntry("readinessProbe", probe(container)))
                 .document();
     }
 
-    /** BusyBox, which runs the other HTTP probes, cannot talk TLS to Patroni. */
-    private static @Nullable Node withCurl(@Nullable Node probe) {
-        if (!(probe instanceof MapNode map)
-                || !Nodes.text(probe, "httpGet", "scheme").equals("HTTPS")) {
-            return probe;
-        }
-        String url = "https://127.0.0.1:" + Patroni.API_PORT + Nodes.text(probe, "httpGet", "path");
-        return map.with("httpGet", null)
-                .withEntry("exec", Trees.map("command", List.of("curl", "-skf", "--noproxy", "*", url)));
+    private static MapNode probe(MapNode container) {
+        boolean hasTls = Nodes.text(container, "readinessProbe", "httpGet", "scheme").equals("HTTPS");
+        String api = (hasTls ? "https" : "http") + "://127.0.0.1:" + Patroni.API_PORT;
+        String script = EnvReferences.escape(Texts.of("postgresql/local-ready.sh"));
+        return Trees.map("exec", Trees.map("command", List.of("sh", "-c", script, "ready", api)), "timeoutSeconds", 60);
     }
 
     private static Document withoutKubernetes(Document configMap) {
