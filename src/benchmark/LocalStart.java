@@ -13,8 +13,8 @@ import org.testcontainers.utility.DockerImageName;
 final class LocalStart {
     /** The test image lacks the published one's entry point, so this takes its steps: docker-library/postgres docker-entrypoint.sh. */
     private static final String ENTRY_POINT = "initdb --username=test && echo 'host all all all trust' >>$PGDATA/pg_hba.conf"
-            + " && pg_ctl --wait start && createdb --username=test test && pg_ctl --wait stop"
-            + " && exec postgres -c fsync=off -c listen_addresses='*'";
+            + " && pg_ctl -o -k/tmp --wait start && createdb --host=/tmp --username=test test && pg_ctl --wait stop"
+            + " && exec postgres -k /tmp -c fsync=off -c listen_addresses='*'";
 
     private LocalStart() {}
 

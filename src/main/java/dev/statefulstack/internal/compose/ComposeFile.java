@@ -191,7 +191,7 @@ public final class ComposeFile {
 
     /** Receives a file that containers or applications read. */
     public interface FileSink {
-        /** @param path relative to the project's directory */
+        /** The path is relative to the project's directory. */
         void accept(String path, byte[] content, boolean isExecutable) throws IOException;
     }
 

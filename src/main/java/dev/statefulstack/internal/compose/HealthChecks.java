@@ -22,7 +22,7 @@ final class HealthChecks {
     private static final String BUSYBOX = MOUNT + "/busybox";
 
     /** The failures of a server that is starting do not count for this long. */
-    private static final String START_PERIOD = "5m";
+    private static final String START_PERIOD = "10m";
 
     private HealthChecks() {}
 
@@ -76,7 +76,7 @@ final class HealthChecks {
                             command.add("--header=" + Nodes.text(header, "name") + ": " + Nodes.text(header, "value")));
             command.add("http://" + pod.address() + ":" + port + "/"
                     + Nodes.text(probe, kind, "path").replaceFirst("^/", ""));
-            return command;
+            return List.copyOf(command);
         }
         if (!kind.equals("tcpSocket")) {
             weaker.accept(

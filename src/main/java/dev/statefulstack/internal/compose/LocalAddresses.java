@@ -21,7 +21,7 @@ final class LocalAddresses {
         all.forEach(pod -> pod.aliases().forEach(alias -> pods.putIfAbsent(alias, pod)));
     }
 
-    /** @param unreachable is told each Service whose address stays */
+    /** Returns the variables with local addresses, and reports each Service whose address stays. */
     Map<String, String> in(Map<String, String> variables, Consumer<String> unreachable) {
         Map<String, String> local = new LinkedHashMap<>();
         variables.forEach((name, value) -> {

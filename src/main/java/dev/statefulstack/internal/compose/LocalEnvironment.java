@@ -15,7 +15,6 @@ import dev.statefulstack.plan.UsedServer;
 import dev.statefulstack.stack.AnyStack;
 import dev.statefulstack.stack.ApplicationBase;
 import dev.statefulstack.stack.Environments;
-import dev.statefulstack.stack.InvalidStackException;
 import dev.statefulstack.stack.StackBase;
 import dev.statefulstack.stack.StackValues;
 import java.util.ArrayList;

@@ -28,7 +28,7 @@ final class LocalNetwork {
     private final HostPorts ports;
     private final List<Finding> findings;
 
-    /** @param systems by their names in labels */
+    /** Lets each system adapt its stack first. The systems are keyed by their names in labels. */
     LocalNetwork(LocalEnvironment environment, Map<String, StackOps> systems, HostPorts ports, List<Finding> findings) {
         this.ports = ports;
         this.findings = findings;

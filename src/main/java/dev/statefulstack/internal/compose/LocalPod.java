@@ -21,7 +21,7 @@ record LocalPod(
         String service,
         Set<String> aliases,
         SortedMap<Integer, PublishedPort> published) {
-    /** @param container the port to which it leads */
+    /** A port of the host, and that of the container to which it leads. */
     record PublishedPort(int host, int container) {}
 
     /** CronJobs only back up, or repeat a Job. */

@@ -26,7 +26,7 @@ final class PodVolumes {
     private final Set<String> data = new TreeSet<>();
     private final Set<String> scratch = new TreeSet<>();
 
-    /** @param missing is told what the pod lacks locally */
+    /** Reports what the pod lacks locally. */
     PodVolumes(LocalPod pod, PodInputs inputs, Consumer<String> missing) {
         this.pod = pod;
         Workload workload = pod.workload();

@@ -16,7 +16,6 @@ import dev.statefulstack.internal.text.files.OutputFolder;
 import dev.statefulstack.internal.text.values.EnvFiles;
 import dev.statefulstack.internal.text.values.JavaProperties;
 import dev.statefulstack.internal.text.values.ShellWords;
-import dev.statefulstack.stack.InvalidStackException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

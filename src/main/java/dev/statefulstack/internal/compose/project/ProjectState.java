@@ -29,7 +29,7 @@ final class ProjectState implements HostPorts {
     private final Set<Integer> taken = new HashSet<>();
     private final boolean usesAnyPort;
 
-    /** @param usesAnyPort whether a new port is one that the system chooses, and not the first free one from the server's own on */
+    /** A new port is any that the system chooses, or else the first free one from the server's own on. */
     ProjectState(OutputFolder folder, boolean usesAnyPort) throws IOException {
         this.usesAnyPort = usesAnyPort;
         Path file = folder.path().resolve(FILE);

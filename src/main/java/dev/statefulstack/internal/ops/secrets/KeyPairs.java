@@ -16,7 +16,7 @@ final class KeyPairs {
 
     private final boolean isShared;
 
-    /** @param isShared whether one key serves all certificates */
+    /** A shared key serves all certificates. */
     KeyPairs(boolean isShared) {
         this.isShared = isShared;
     }

@@ -9,14 +9,12 @@ import dev.statefulstack.internal.model.EnvReferences;
 import dev.statefulstack.internal.ops.health.LocalHost;
 import dev.statefulstack.internal.systems.postgresql.Patroni;
 import dev.statefulstack.internal.text.tree.MapNode;
-import dev.statefulstack.internal.text.tree.Node;
 import dev.statefulstack.internal.text.tree.ScalarNode;
 import dev.statefulstack.internal.text.tree.Trees;
 import dev.statefulstack.internal.text.values.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs Patroni in Compose, which has no Kubernetes API for its leader lock. The lock moves to an etcd without a volume: Patroni
@@ -85,7 +83,8 @@ final class LocalLockStore {
     }
 
     private static MapNode probe(MapNode container) {
-        boolean hasTls = Nodes.text(container, "readinessProbe", "httpGet", "scheme").equals("HTTPS");
+        boolean hasTls =
+                Nodes.text(container, "readinessProbe", "httpGet", "scheme").equals("HTTPS");
         String api = (hasTls ? "https" : "http") + "://127.0.0.1:" + Patroni.API_PORT;
         String script = EnvReferences.escape(Texts.of("postgresql/local-ready.sh"));
         return Trees.map("exec", Trees.map("command", List.of("sh", "-c", script, "ready", api)), "timeoutSeconds", 60);
@@ -97,7 +96,9 @@ final class LocalLockStore {
             MapNode settings =
                     file.getKey().endsWith("stack.json") ? EmbeddedJson.object(file.getKey(), file.getValue()) : null;
             if (settings != null) {
-                String text = EmbeddedJson.line(settings.withAt(null, "patroni", "kubernetes"));
+                // A new member bootstraps in Patroni's second cycle.
+                String text = EmbeddedJson.line(settings.withAt(null, "patroni", "kubernetes")
+                        .withAt(ScalarNode.integer(1), "shared", "loop_wait"));
                 root = root.withAt(ScalarNode.string(text), "data", file.getKey());
             }
         }
