@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 /** Finds the types of the API, and their options: the methods that return a modified copy. */
 public final class PublicOptions {
 
-    /** Generated manifests, and the types of the commands {@code plan} and {@code lint}. They describe no stack. */
-    private static final String RESULTS = ".*\\.(change|check|lint|tree)\\..*|.*\\.Manifests";
+    /** Generated manifests, the JUnit extension, and the types of the commands {@code plan} and {@code lint}. They describe no stack. */
+    private static final String RESULTS = ".*\\.(change|check|junit|lint|tree)\\..*|.*\\.Manifests";
 
     private PublicOptions() {}
 

@@ -99,7 +99,7 @@ final class ComposeRun implements AutoCloseable {
                 return client(protocol.image(), program);
             }
 
-            /** The path is the one in the application's file. */
+            // The path is the one in the application's file.
             @Override
             public String file(String text) {
                 return values.get(text.equals(values.get("CA")) ? "CA_FILE" : "CERTIFICATE_FILE");

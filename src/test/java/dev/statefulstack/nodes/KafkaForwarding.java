@@ -12,19 +12,6 @@ import java.nio.file.Path;
 
 /** Kafka's own tools, outside the Kubernetes cluster, use one broker with nothing but what {@code port-forward} prints and writes. */
 final class KafkaForwarding {
-    /** The arguments are those of the command, the last line that it prints, and what the client does. */
-    private static final String FORWARD = """
-            field() { sed -n "s/^$1: *//p" forward.out; }
-            tool() { timeout 180 java -XX:TieredStopAtLevel=1 -Djdk.net.hosts.file=hosts -cp '%s/*' "org.apache.kafka.tools.$@" 2>&1; }
-            : >forward.out
-            %sport-forward -n production %s >forward.out &
-            forward=$!
-            trap 'cat forward.out; kill $forward; wait $forward || true' EXIT
-            until grep -qs '^%s:' forward.out; do kill -0 $forward; sleep 0.2; done
-            { echo "127.0.0.1 localhost $(hostname)"; field hosts; } >hosts
-            %s
-            """;
-
     /** Like Quarkus, it passes each variable that starts with KAFKA_ to the client. */
     private static final String APPLICATION = """
             (set -a; . ./app.env; env) | sed -nE 's/^KAFKA_((SECURITY|SASL|SSL)_[A-Z_]+)=/\\1 /p' |
@@ -84,7 +71,17 @@ final class KafkaForwarding {
 
     private static String forward(Scenario scenario, String arguments, String lastLine, String client) {
         Path tools = Path.of("target/servers/kafka-4.4/lib").toAbsolutePath();
-        String printed = scenario.type(FORWARD.formatted(tools, NamespaceAdmin.MAIN, arguments, lastLine, client));
+        String printed = scenario.type("""
+            field() { sed -n "s/^$1: *//p" forward.out; }
+            tool() { timeout 180 java -XX:TieredStopAtLevel=1 -Djdk.net.hosts.file=hosts -cp '%s/*' "org.apache.kafka.tools.$@" 2>&1; }
+            : >forward.out
+            %sport-forward -n production %s >forward.out &
+            forward=$!
+            trap 'cat forward.out; kill $forward; wait $forward || true' EXIT
+            until grep -qs '^%s:' forward.out; do kill -0 $forward; sleep 0.2; done
+            { echo "127.0.0.1 localhost $(hostname)"; field hosts; } >hosts
+            %s
+            """.formatted(tools, NamespaceAdmin.MAIN, arguments, lastLine, client));
         scenario.say("port-forward " + arguments + "\n" + printed);
         return printed;
     }

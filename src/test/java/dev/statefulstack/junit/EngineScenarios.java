@@ -16,11 +16,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** The extension on a real engine, with BusyBox as the server. {@code examples/orders} has Kafka and PostgreSQL. */
-class LocalServersDockerTest {
+/** The cases of {@code LocalServersDockerTest}. They need a JVM beside the engine. */
+public final class EngineScenarios {
+    /** Runs the method that the argument names. */
+    public static void main(String[] arguments) throws Exception {
+        EngineScenarios.class.getDeclaredMethod(arguments[0]).invoke(new EngineScenarios());
+    }
+
     private static CustomStack server(String name, String script) {
         return StatefulStack.of(name)
                 .namespace("test")
@@ -60,8 +63,8 @@ class LocalServersDockerTest {
         }
     }
 
-    @Test
-    void classLoadersShareTheServersAndTheExitRemovesEverything(@TempDir Path temporary) throws Exception {
+    void classLoadersShareTheServersAndTheExitRemovesEverything() throws Exception {
+        Path temporary = Files.createTempDirectory("scenario");
         Processes.Result result = Processes.run(
                 Path.of("."),
                 Map.of(),
@@ -82,7 +85,6 @@ class LocalServersDockerTest {
         }
     }
 
-    @Test
     void aServerThatExitsIsNamedWithItsLog() throws Exception {
         assertFails(
                 "broken",
@@ -90,7 +92,6 @@ class LocalServersDockerTest {
                 "broken exited with code 3. Its log ends with:\n    rejected ***\n");
     }
 
-    @Test
     void aFailedJobIsNamedWithItsLog() throws Exception {
         assertFails(
                 "seeded",
@@ -99,7 +100,6 @@ class LocalServersDockerTest {
                 "no such table");
     }
 
-    @Test
     void aTimeoutNamesWhatIsNotReady() throws Exception {
         assertFails(
                 "slow",
@@ -107,7 +107,6 @@ class LocalServersDockerTest {
                 "not ready within 30 s\n  slow is not ready. Its log ends with:\n    loading\n");
     }
 
-    @Test
     void aMissingImageIsNamed() throws Exception {
         assertFails(
                 "absent",
