@@ -43,7 +43,7 @@ public final class LocalApplication {
                 new TreeMap<>(Nodes.strings(pods.document().root(), "data"));
         variables.putAll(new PodVariables(pods, Forwarding.LOOPBACK, inputs, (_, value) -> value, missing::add)
                 .of(pods.mainContainer()));
-        variables.putAll(addresses.in(variables, address -> missing.add("a local address for " + address)));
+        variables.putAll(addresses.in(pods.namespace(), variables, name -> missing.add("a local address in " + name)));
         Map<String, String> paths = new TreeMap<>();
         for (MapNode mount : Nodes.maps(pods.mainContainer(), "volumeMounts")) {
             String name = Nodes.text(mount, "name");

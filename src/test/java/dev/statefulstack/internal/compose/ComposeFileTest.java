@@ -172,6 +172,41 @@ class ComposeFileTest {
         }
     }
 
+    /** The application is in shop. SHOP and BILLING stand for the host's ports of the two servers named db. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            URL=db:5432,db.billing:5432                | URL=localhost:SHOP,localhost:BILLING     |
+            URL=db-0.db-headless:5432                  | URL=localhost:SHOP                       |
+            URL=pg://db:5432@db.billing.svc/db         | URL=pg://db:5432@localhost:BILLING/db    |
+            PGHOST=db PGPORT=5432                      | PGHOST=localhost PGPORT=SHOP             |
+            A_HOST=db.billing A_PORT=5432              | A_HOST=localhost A_PORT=BILLING          |
+            NAME=db URL=s3://db/a OTHER=ledger:5432    | NAME=db URL=s3://db/a OTHER=ledger:5432  |
+            SERVER=db.shop.svc PORT=5432               | SERVER=db.shop.svc PORT=5432             | SERVER
+            A_HOST=db.shop.svc A_PORT=8008             | A_HOST=db.shop.svc A_PORT=8008           | A_HOST
+            URL=http://db:8008                         | URL=http://db:8008                       | URL
+            URL=https://private.web.svc/a              | URL=https://private.web.svc/a            | URL
+            """)
+    void anApplicationsOwnAddressBecomesLocalOrIsReported(String declared, String expected, String reported)
+            throws IOException {
+        ApplicationStack orders = ORDERS.uses(DB);
+        for (String variable : declared.split(" ", -1)) {
+            orders = orders.env(variable.replaceFirst("=.*", ""), variable.replaceFirst(".*?=", ""));
+        }
+        WrittenProject written = write(Environment.only(
+                DB, DB.namespace("billing"), StatefulStack.postgresql("ledger").namespace("billing"), orders));
+        Map<String, List<Integer>> ports = written.project().file().ports();
+
+        assertThat(written.properties("orders").entrySet())
+                .map(Object::toString)
+                .contains(expected.replace("SHOP", ports.get("db.shop").getFirst().toString())
+                        .replace("BILLING", ports.get("db.billing").getFirst().toString())
+                        .split(" ", -1));
+        assertThat(written.findings())
+                .isEqualTo(reported == null
+                        ? List.of()
+                        : List.of("compose-not-translated: the application lacks a local address in " + reported));
+    }
+
     private static Arguments edited(String finding, Consumer<PodSpec> change) {
         return Arguments.of(finding, OWN.editPods(pod -> change.accept(pod.getSpec())));
     }

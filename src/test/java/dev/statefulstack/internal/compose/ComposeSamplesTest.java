@@ -38,7 +38,7 @@ class ComposeSamplesTest {
             "etcd<.envFromConfigMap.*", "the pod lacks the variable TZ",
             "(cassandra|elasticsearch|kafka)/every-option", "the pod lacks the variable REGION",
             "custom/every-option", "the gRPC probe only checks that its port is open",
-            "deployment/every-option", "lacks a local address for quotes-headless",
+            "deployment/every-option", "lacks a local address in ",
             "custom/consul", "port 8600 is not published on the host");
 
     @TempDir
