@@ -30,6 +30,9 @@ public final class LocalSecrets {
     /** Marks a Secret whose files are being written. It is no key, because those cannot start with two dots. */
     private static final String UNFINISHED = "..unfinished";
 
+    /** Starts a value that stands in for one that only a person has, so that each later run can report it again. */
+    private static final String INVENTED = "Invented";
+
     private final OutputFolder folder;
     private final Instant now;
 
@@ -92,19 +95,29 @@ public final class LocalSecrets {
                 }
                 for (String key : status.keys()) {
                     if (Objects.requireNonNull(need.keys().get(key)).original().isEmpty() && !keys.containsKey(key)) {
-                        put(need.toString(), key, RandomValues.password().getBytes(StandardCharsets.UTF_8));
-                        invented.accept(need, key);
+                        String value = INVENTED + RandomValues.password().substring(INVENTED.length());
+                        put(need.toString(), key, value.getBytes(StandardCharsets.UTF_8));
                         hasInvented = true;
                     }
                 }
             }
         }
+        needs.forEach(need -> need.keys().forEach((key, use) -> {
+            if (use.original().isEmpty() && isInvented(need.toString(), key)) {
+                invented.accept(need, key);
+            }
+        }));
         // Copies in other namespaces can now be made.
         plan = hasInvented ? new SecretPlan(needs, new Store(), List.of(), now) : plan;
         plan.create(_ -> {});
         if (!plan.in(SecretStatus.State.RENEW).isEmpty()) {
             new SecretPlan(needs, new Store(), List.of(), now).renew(_ -> {});
         }
+    }
+
+    private boolean isInvented(String id, String key) {
+        byte[] value = values.getOrDefault(id, Collections.emptyMap()).get(key);
+        return value != null && new String(value, StandardCharsets.UTF_8).startsWith(INVENTED);
     }
 
     /** Sets one value of the Secret {@code NAMESPACE/NAME}. */

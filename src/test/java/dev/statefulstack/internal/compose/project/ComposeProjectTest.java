@@ -100,6 +100,20 @@ class ComposeProjectTest {
     }
 
     @Test
+    void aRandomValueIsReportedUntilTheUserReplacesIt() throws IOException {
+        Environment environment = Environment.only(ETCD.envFromSecret("TOKEN", "api", "token"));
+        String path = "secrets/shop/api/token";
+        String value = WrittenProject.of(environment, directory).read(path);
+
+        WrittenProject again = WrittenProject.of(environment, directory);
+        assertThat(again.findings()).containsExactly("compose-secret-unknown: the key token gets a random value");
+        assertThat(again.read(path)).isEqualTo(value);
+
+        Files.writeString(directory.resolve(path), "real");
+        assertThat(WrittenProject.of(environment, directory).findings()).isEmpty();
+    }
+
+    @Test
     void aMountedFileCanBecomeADirectoryAndBack() throws IOException {
         for (String path : List.of("a", "a/b", "a")) {
             CustomStack own = StatefulStack.of("own")
