@@ -1,6 +1,7 @@
 package dev.statefulstack.internal.compose.project;
 
 import dev.statefulstack.change.UnusableInputException;
+import dev.statefulstack.internal.compose.ComposeFile;
 import dev.statefulstack.internal.compose.HostPorts;
 import dev.statefulstack.internal.ops.health.Forwarding;
 import dev.statefulstack.internal.text.files.OutputFolder;
@@ -17,12 +18,15 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The file {@code local.properties}: the project's name, and the host's ports. They stay the same between runs, and users can edit them. */
 final class ProjectState implements HostPorts {
     static final String FILE = "local.properties";
 
     private static final String NAME = "name";
+    private static final Pattern LAST_NAME = Pattern.compile("(?m)^name: \"?([a-z0-9_-]+)");
     private static final int MAX_PORT = 65_535;
 
     private final SortedMap<String, String> values = new TreeMap<>();
@@ -41,14 +45,26 @@ final class ProjectState implements HostPorts {
         }
         saved.stringPropertyNames()
                 .forEach(key -> values.put(key, saved.getProperty(key).strip()));
-        // Random, so that the volumes of another directory, which know other passwords, are never reused.
-        values.putIfAbsent(NAME, "statefulstack-" + UUID.randomUUID().toString().substring(0, 8));
+        if (!values.containsKey(NAME)) {
+            values.put(NAME, defaultName(folder));
+        }
         values.forEach((key, value) -> {
             String problem = problem(key, value);
             if (!problem.isEmpty()) {
                 throw new UnusableInputException(file + ": " + key + "=" + value + " " + problem);
             }
         });
+    }
+
+    /**
+     * Returns the name of the last run, because the volumes belong to it. The first one is random, so that a project never gets the
+     * volumes of another directory, whose servers have other passwords.
+     */
+    private static String defaultName(OutputFolder folder) throws IOException {
+        Matcher last = LAST_NAME.matcher(SourceText.decode(folder.read(ComposeFile.NAME).orElse(new byte[0])));
+        return last.find()
+                ? last.group(1)
+                : "statefulstack-" + UUID.randomUUID().toString().substring(0, 8);
     }
 
     private String problem(String key, String value) {

@@ -221,6 +221,16 @@ class ComposeProjectTest {
         }
     }
 
+    @Test
+    void theProjectKeepsItsNameAndSoItsVolumesWithoutTheNameLine() throws IOException {
+        String name = write().project().name();
+        Files.writeString(directory.resolve(ProjectState.FILE), PORT + "=1234");
+        assertThat(write().project().name()).isEqualTo(name);
+
+        Files.delete(directory.resolve(ProjectState.FILE));
+        assertThat(write().project().name()).isEqualTo(name);
+    }
+
     private ProjectState state(String text) throws IOException {
         Files.writeString(directory.resolve(ProjectState.FILE), text);
         return new ProjectState(new OutputFolder(directory), false);
