@@ -37,7 +37,6 @@ import java.util.stream.Collectors;
  * running containers mount them.
  */
 public final class ComposeProject {
-    private static final String HEADER = "# Written by statefulstack compose, which replaces it at each run.\n";
     private static final String IGNORE = ".gitignore";
     private static final String SECRETS = "secrets";
 
@@ -81,7 +80,7 @@ public final class ComposeProject {
         name = state.name();
         Files.createDirectories(directory);
         setMode(directory, "rwx------");
-        write(IGNORE, HEADER + "*\n");
+        writeWithHeader(IGNORE, "*\n");
         secrets = new LocalSecrets(directory.resolve(SECRETS));
         try {
             request.secrets().forEach((path, value) -> {
@@ -104,8 +103,8 @@ public final class ComposeProject {
         deleteStaleMounts();
         file.writeFiles(this::writeMounted);
         writeApplications();
-        write(".env", HEADER + file.variables());
-        write(ComposeFile.NAME, HEADER + file.yaml(name));
+        writeWithHeader(".env", file.variables());
+        writeWithHeader(ComposeFile.NAME, file.yaml(name));
         deleteStaleApplications();
     }
 
@@ -119,7 +118,7 @@ public final class ComposeProject {
     }
 
     private boolean isGenerated(String path) throws IOException {
-        return new String(folder.read(path).orElse(new byte[0]), StandardCharsets.UTF_8).startsWith(HEADER.strip());
+        return new String(folder.read(path).orElse(new byte[0]), StandardCharsets.UTF_8).startsWith(header(path));
     }
 
     private void reportInvented(SecretNeed secret, String key) {
@@ -142,7 +141,7 @@ public final class ComposeProject {
             String own = withoutNamespace(each.getKey());
             boolean isFree = names.getOrDefault(own, 0L) == 1 && !ProjectState.FILE.startsWith(own + ".");
             String base = isFree ? own : each.getKey().replace('/', '.');
-            StringBuilder properties = new StringBuilder(HEADER);
+            StringBuilder properties = new StringBuilder();
             each.getValue()
                     .properties()
                     .forEach((key, value) -> properties
@@ -150,14 +149,23 @@ public final class ComposeProject {
                             .append('=')
                             .append(JavaProperties.escape(value).replaceFirst("^ ", "\\\\ "))
                             .append('\n'));
-            write(base + ".env", HEADER + EnvFiles.lines(each.getValue().variables()));
-            write(base + ".properties", properties.toString());
+            writeWithHeader(base + ".env", EnvFiles.lines(each.getValue().variables()));
+            writeWithHeader(base + ".properties", properties.toString());
             applicationFiles.add(folder.path().resolve(base));
         }
     }
 
     private static String withoutNamespace(String id) {
         return id.substring(id.indexOf('/') + 1);
+    }
+
+    /** It names the file, so that the user's copy under another name is never deleted as stale. */
+    private static String header(String path) {
+        return "# statefulstack compose replaces " + path + " at each run.";
+    }
+
+    private void writeWithHeader(String path, String text) throws IOException {
+        write(path, header(path) + "\n" + text);
     }
 
     private void write(String path, String text) throws IOException {

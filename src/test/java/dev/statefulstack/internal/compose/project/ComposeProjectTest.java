@@ -87,9 +87,12 @@ class ComposeProjectTest {
             Files.writeString(directory.resolve(file), "mine");
         }
 
+        Files.copy(directory.resolve("orders.env"), directory.resolve("copy.env"));
+
         WrittenProject.of(Environment.only(StatefulStack.zookeeper("zk").namespace("shop")), directory);
         assertThat(WrittenProject.contents(directory).keySet())
                 .containsAll(own)
+                .contains("copy.env")
                 .noneMatch(path -> path.matches("orders\\..*|files/.*(etcd|orders).*"));
 
         WrittenProject again = write();
