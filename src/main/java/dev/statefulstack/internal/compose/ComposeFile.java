@@ -130,8 +130,8 @@ public final class ComposeFile {
         for (PodServices pod : stacks.values().stream().flatMap(List::stream).toList()) {
             PodVolumes own = pod.volumes();
             own.data().forEach(name -> command.add(name + ":" + pod.group() + ":"));
-            own.subdirectories().forEach(path -> command.add(path + ":" + pod.group() + ":"));
             own.scratch().forEach(name -> command.add(name + ":" + pod.group() + ":" + pod.revision()));
+            own.subdirectories().forEach(path -> command.add(path + ":" + pod.group() + ":"));
             names.addAll(own.data());
             names.addAll(own.scratch());
         }

@@ -89,7 +89,7 @@ final class PodServices {
         String name = isMain ? pod.service() : pod.service() + "_" + Nodes.text(container, "name");
         Map<String, String> values = variables.of(container);
         MapNode check = isInPod && !workload.isJob() ? HealthChecks.of(pod, container, values, this::report) : null;
-        List<MapNode> mounts = new ArrayList<>(volumes.mounts(container, values));
+        List<MapNode> mounts = new ArrayList<>(volumes.mounts(container, values, !isInPod));
         if (HealthChecks.needsTools(check)) {
             mounts.add(PodVolumes.volume(HealthChecks.TOOLS, "", HealthChecks.MOUNT, true));
         }

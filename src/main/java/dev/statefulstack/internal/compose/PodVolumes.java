@@ -25,6 +25,10 @@ final class PodVolumes {
     private final Set<String> withFiles = new HashSet<>();
     private final Set<String> data = new TreeSet<>();
     private final Set<String> scratch = new TreeSet<>();
+    private final Set<String> subdirectories = new TreeSet<>();
+
+    /** The scratch volumes that an init container mounts whole. It may write a file where a later container has its subPath. */
+    private final Set<String> prefilled = new HashSet<>();
 
     /** Reports what the pod lacks locally. */
     PodVolumes(LocalPod pod, PodInputs inputs, Consumer<String> missing) {
@@ -60,21 +64,25 @@ final class PodVolumes {
         return all;
     }
 
-    List<MapNode> mounts(MapNode container, Map<String, String> variables) {
+    /** Call it for each container, in the order of their start. */
+    List<MapNode> mounts(MapNode container, Map<String, String> variables, boolean isInit) {
         List<MapNode> mounts = new ArrayList<>();
         for (MapNode mount : Nodes.maps(container, "volumeMounts")) {
             String name = Nodes.text(mount, "name");
             String target = Nodes.text(mount, "mountPath");
             String part =
                     Nodes.text(mount, "subPath") + EnvReferences.expand(Nodes.text(mount, "subPathExpr"), variables);
-            mounts.add(
-                    withFiles.contains(name)
-                            ? bind(directory(pod.workload(), name) + part, target)
-                            : volume(
-                                    pod.volume(name),
-                                    part,
-                                    target,
-                                    Nodes.text(mount, "readOnly").equals("true")));
+            if (withFiles.contains(name)) {
+                mounts.add(bind(directory(pod.workload(), name) + part, target));
+                continue;
+            }
+            String volume = pod.volume(name);
+            mounts.add(volume(volume, part, target, Nodes.text(mount, "readOnly").equals("true")));
+            if (!part.isEmpty() && !prefilled.contains(volume)) {
+                subdirectories.add(volume + "/" + part);
+            } else if (isInit && scratch.contains(volume)) {
+                prefilled.add(volume);
+            }
         }
         return mounts;
     }
@@ -123,17 +131,8 @@ final class PodVolumes {
         return scratch;
     }
 
-    /** Returns the directories in data volumes that containers mount. The kubelet creates them, and Docker does not. */
+    /** Returns the directories in named volumes that containers mount. The kubelet creates them, and Docker does not. */
     Set<String> subdirectories() {
-        Set<String> paths = new TreeSet<>();
-        for (MapNode container : pod.workload().allContainers()) {
-            for (MapNode mount : Nodes.maps(container, "volumeMounts")) {
-                String volume = pod.volume(Nodes.text(mount, "name"));
-                if (data.contains(volume) && mount.get("subPath") != null) {
-                    paths.add(volume + "/" + Nodes.text(mount, "subPath"));
-                }
-            }
-        }
-        return paths;
+        return subdirectories;
     }
 }

@@ -24,6 +24,7 @@ import io.fabric8.kubernetes.api.model.HostAliasBuilder;
 import io.fabric8.kubernetes.api.model.LifecycleBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
+import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -114,6 +115,25 @@ class ComposeFileTest {
         assertThat(Nodes.text(own, "environment", "PRICE")).isEqualTo("5$$");
         assertThat(Nodes.texts(Nodes.find(own, "command")))
                 .containsExactly("5$$", "$$(PRICE)", "$$(UNKNOWN)", "$${SHELL}");
+    }
+
+    @Test
+    void aSubPathOfAnEmptyDirIsCreatedAfterTheVolumeIsEmptied() throws IOException {
+        CustomStack own = OWN.editPods(pod -> {
+            pod.getSpec()
+                    .getVolumes()
+                    .add(new VolumeBuilder().withName("work").withNewEmptyDir().endEmptyDir().build());
+            pod.getSpec()
+                    .getContainers()
+                    .getFirst()
+                    .getVolumeMounts()
+                    .add(new VolumeMountBuilder().withName("work").withMountPath("/logs").withSubPath("logs").build());
+        });
+        Node prepare = write(Environment.only(own)).services().get(ComposeFile.PREPARE);
+
+        assertThat(Nodes.texts(Nodes.find(prepare, "command")))
+                .map(word -> word.replaceFirst(":.*", ""))
+                .containsSubsequence("shop_own_work", "shop_own_work/logs");
     }
 
     @Test
