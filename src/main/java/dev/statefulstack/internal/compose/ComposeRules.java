@@ -16,8 +16,22 @@ public final class ComposeRules {
             "compose-secret-unknown", "only you have the value, and no cluster is asked for it", "statefulstack");
 
     static final String OVERRIDE = "if the server needs it, add an equivalent in compose.override.yaml";
+    static final String DECLARE = "declare it with StatefulStack.of(name)";
+    static final String DECLARE_OR_OVERRIDE = DECLARE + ", or add a service in compose.override.yaml";
 
     private ComposeRules() {}
+
+    /** Returns the finding with a fix that names no file of the project's directory, which a test does not keep. */
+    public static Finding inTest(Finding finding) {
+        String fix = finding.rule().equals(UNKNOWN_SECRET)
+                ? "if the server needs a certain value, pass it with LocalServers.secret(name, key, value)"
+                : switch (finding.fix()) {
+                    case OVERRIDE -> "if the server needs it, give the test's environment a variant of the stack that works without it";
+                    case DECLARE_OR_OVERRIDE -> DECLARE;
+                    default -> finding.fix();
+                };
+        return new Finding(finding.rule(), finding.path(), finding.position(), finding.what(), fix, finding.origin());
+    }
 
     static Finding notTranslated(Document object, String what, String fix) {
         return new Finding(NOT_TRANSLATED, object.toString(), what, fix, object.origin());

@@ -140,7 +140,7 @@ public final class LocalEnvironment {
             findings.add(ComposeRules.notTranslated(
                     new Document(root, object.line()),
                     "custom objects do not run locally",
-                    "declare it with StatefulStack.of(name), or add a service in compose.override.yaml"));
+                    ComposeRules.DECLARE_OR_OVERRIDE));
         }
     }
 

@@ -116,14 +116,8 @@ public final class ServerStart {
         }
     }
 
-    /** The command's fixes name files in the project's directory, which a test does not keep. */
     private static void log(Finding finding) {
-        String fix = finding.rule().equals(ComposeRules.UNKNOWN_SECRET)
-                ? "if the server needs a certain value, pass it with LocalServers.secret(name, key, value)"
-                : finding.fix();
-        Finding shown =
-                new Finding(finding.rule(), finding.path(), finding.position(), finding.what(), fix, finding.origin());
-        LOG.log(System.Logger.Level.WARNING, Printable.text(shown.toString()));
+        LOG.log(System.Logger.Level.WARNING, Printable.text(ComposeRules.inTest(finding).toString()));
     }
 
     private ComposeProject write(Path directory) throws IOException {

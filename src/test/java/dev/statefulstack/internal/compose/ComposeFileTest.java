@@ -277,7 +277,12 @@ class ComposeFileTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("untranslatable")
     void whatComposeLacksGetsAFinding(String finding, CustomStack stack) throws IOException {
-        assertThat(write(Environment.only(stack)).findings()).containsExactly("compose-not-translated: " + finding);
+        WrittenProject written = write(Environment.only(stack));
+
+        assertThat(written.findings()).containsExactly("compose-not-translated: " + finding);
+        assertThat(written.project().findings().getFirst().fix()).contains("compose.override.yaml");
+        assertThat(ComposeRules.inTest(written.project().findings().getFirst()).fix())
+                .doesNotContain("compose.override.yaml");
     }
 
     static Stream<Arguments> real() {
