@@ -107,7 +107,7 @@ public final class ComposeFile {
                 volumes)));
     }
 
-    /** A custom stack may reach a server by its address alone, and is not restarted if that is too early. */
+    /** Returns the stacks to wait for. A custom stack waits for all servers: it may connect to any, and nothing restarts it after a failure. */
     private Set<String> needs(LocalEnvironment.LocalStack stack) {
         Set<String> needs = new TreeSet<>(stack.needs());
         if (!(stack.stack() instanceof BuiltInBase<?>)) {

@@ -24,7 +24,7 @@ record LocalPod(
     /** A port of the host, and that of the container to which it leads. */
     record PublishedPort(int host, int container) {}
 
-    /** CronJobs only back up, or repeat a Job. */
+    /** Whether the object runs locally. CronJobs do not: they only back up, or repeat a Job. */
     static boolean runs(Document object) {
         return List.of("StatefulSet", "Deployment", "Job").contains(object.kind());
     }

@@ -40,7 +40,7 @@ final class PodServices {
             + "|env|envFrom|ports|resources|resizePolicy|volumeMounts|securityContext|lifecycle|restartPolicy"
             + "|(readiness|startup|liveness)Probe|terminationMessagePolicy");
 
-    /** Linux refuses a longer one. */
+    /** Linux refuses a longer domain name. */
     private static final int MAX_DOMAIN = 64;
 
     private final LocalPod pod;
@@ -114,7 +114,7 @@ final class PodServices {
                         Quantities.parseBytes(Nodes.text(container, "resources", "limits", "memory")),
                         "stop_grace_period",
                         Nodes.integer(workload.template(), 30, "spec", "terminationGracePeriodSeconds") + "s",
-                        // Programs write there what they also print.
+                        // Scripts write a termination message there, and also print it.
                         "devices",
                         List.of("/dev/null:/dev/termination-log"),
                         "restart",
@@ -153,7 +153,7 @@ final class PodServices {
                 Trees.map("default", Trees.map("aliases", pod.aliases())));
     }
 
-    /** A container gets no more than a restricted pod does. */
+    /** Translates the security context. No container gets additional privileges. */
     private MapNode security(MapNode container) {
         Node own = container.get("securityContext");
         UnaryOperator<String> setting =
@@ -182,7 +182,7 @@ final class PodServices {
         reportOthers(Nodes.find(workload.template(), "spec"), POD_FIELDS);
         for (MapNode container : workload.allContainers()) {
             reportOthers(container, CONTAINER_FIELDS);
-            // Those before a stop only hand work over to other members.
+            // A preStop hook only hands work over to other members, so one member does not need it.
             reportOthers(container.get("lifecycle"), Pattern.compile("preStop"));
         }
         reportOthers(workload.pod("securityContext"), Pattern.compile("(?!sysctls).*"));

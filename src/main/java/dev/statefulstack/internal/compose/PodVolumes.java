@@ -87,7 +87,7 @@ final class PodVolumes {
         return mounts;
     }
 
-    /** The label lets containers read the files under SELinux. */
+    /** Mounts files of the project. The option {@code z} lets containers read them under SELinux. */
     private static MapNode bind(String path, String target) {
         return Trees.map(
                 "type",

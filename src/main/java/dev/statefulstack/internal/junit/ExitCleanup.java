@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * by then.
  */
 final class ExitCleanup {
-    /** Together they stay below the 30 s after which Surefire kills its JVM. */
+    /** The two timeouts together stay below the 30 s after which Surefire kills its JVM. */
     private static final Duration SPRING_TIMEOUT = Duration.ofSeconds(8);
 
     private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(20);
