@@ -26,7 +26,8 @@ public final class ComposeRules {
         String fix = finding.rule().equals(UNKNOWN_SECRET)
                 ? "if the server needs a certain value, pass it with LocalServers.secret(name, key, value)"
                 : switch (finding.fix()) {
-                    case OVERRIDE -> "if the server needs it, give the test's environment a variant of the stack that works without it";
+                    case OVERRIDE ->
+                        "if the server needs it, give the test's environment a variant of the stack that works without it";
                     case DECLARE_OR_OVERRIDE -> DECLARE;
                     default -> finding.fix();
                 };

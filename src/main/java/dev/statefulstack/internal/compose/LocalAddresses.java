@@ -42,9 +42,11 @@ final class LocalAddresses {
                 local.put(name, port);
             }
         });
-        variables.forEach((name, value) -> local.computeIfAbsent(name, _ -> ADDRESS.matcher(value)
-                .replaceAll(found ->
-                        Matcher.quoteReplacement(replacement(namespace, found, () -> unreachable.accept(name))))));
+        variables.forEach((name, value) -> local.computeIfAbsent(
+                name,
+                _ -> ADDRESS.matcher(value)
+                        .replaceAll(found -> Matcher.quoteReplacement(
+                                replacement(namespace, found, () -> unreachable.accept(name))))));
         return local;
     }
 
@@ -69,7 +71,8 @@ final class LocalAddresses {
 
     /** Resolves a name as a pod in this namespace does. */
     private @Nullable LocalPod find(String namespace, String host) {
-        return pods.getOrDefault(host + "." + namespace, host.contains(".") ? pods.get(host) : null);
+        LocalPod inNamespace = pods.get(host + "." + namespace);
+        return inNamespace == null && host.contains(".") ? pods.get(host) : inNamespace;
     }
 
     /** Returns the host's port; null unless the pod publishes this one. */

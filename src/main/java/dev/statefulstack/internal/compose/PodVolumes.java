@@ -77,7 +77,8 @@ final class PodVolumes {
                 continue;
             }
             String volume = pod.volume(name);
-            mounts.add(volume(volume, part, target, Nodes.text(mount, "readOnly").equals("true")));
+            mounts.add(
+                    volume(volume, part, target, Nodes.text(mount, "readOnly").equals("true")));
             if (!part.isEmpty() && !prefilled.contains(volume)) {
                 subdirectories.add(volume + "/" + part);
             } else if (isInit && scratch.contains(volume)) {

@@ -117,7 +117,9 @@ public final class ServerStart {
     }
 
     private static void log(Finding finding) {
-        LOG.log(System.Logger.Level.WARNING, Printable.text(ComposeRules.inTest(finding).toString()));
+        LOG.log(
+                System.Logger.Level.WARNING,
+                Printable.text(ComposeRules.inTest(finding).toString()));
     }
 
     private ComposeProject write(Path directory) throws IOException {

@@ -122,12 +122,20 @@ class ComposeFileTest {
         CustomStack own = OWN.editPods(pod -> {
             pod.getSpec()
                     .getVolumes()
-                    .add(new VolumeBuilder().withName("work").withNewEmptyDir().endEmptyDir().build());
+                    .add(new VolumeBuilder()
+                            .withName("work")
+                            .withNewEmptyDir()
+                            .endEmptyDir()
+                            .build());
             pod.getSpec()
                     .getContainers()
                     .getFirst()
                     .getVolumeMounts()
-                    .add(new VolumeMountBuilder().withName("work").withMountPath("/logs").withSubPath("logs").build());
+                    .add(new VolumeMountBuilder()
+                            .withName("work")
+                            .withMountPath("/logs")
+                            .withSubPath("logs")
+                            .build());
         });
         Node prepare = write(Environment.only(own)).services().get(ComposeFile.PREPARE);
 
@@ -218,13 +226,16 @@ class ComposeFileTest {
 
         assertThat(written.properties("orders").entrySet())
                 .map(Object::toString)
-                .contains(expected.replace("SHOP", ports.get("db.shop").getFirst().toString())
+                .contains(expected.replace(
+                                "SHOP", ports.get("db.shop").getFirst().toString())
                         .replace("BILLING", ports.get("db.billing").getFirst().toString())
                         .split(" ", -1));
         assertThat(written.findings())
-                .isEqualTo(reported == null
-                        ? List.of()
-                        : List.of("compose-not-translated: the application lacks a local address in " + reported));
+                .isEqualTo(
+                        reported == null
+                                ? List.of()
+                                : List.of("compose-not-translated: the application lacks a local address in "
+                                        + reported));
     }
 
     private static Arguments edited(String finding, Consumer<PodSpec> change) {

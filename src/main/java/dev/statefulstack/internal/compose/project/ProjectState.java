@@ -61,7 +61,8 @@ final class ProjectState implements HostPorts {
      * volumes of another directory, whose servers have other passwords.
      */
     private static String defaultName(OutputFolder folder) throws IOException {
-        Matcher last = LAST_NAME.matcher(SourceText.decode(folder.read(ComposeFile.NAME).orElse(new byte[0])));
+        Matcher last = LAST_NAME.matcher(
+                SourceText.decode(folder.read(ComposeFile.NAME).orElse(new byte[0])));
         return last.find()
                 ? last.group(1)
                 : "statefulstack-" + UUID.randomUUID().toString().substring(0, 8);
