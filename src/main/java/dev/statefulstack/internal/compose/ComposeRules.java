@@ -8,7 +8,7 @@ import dev.statefulstack.internal.manifest.Document;
 public final class ComposeRules {
     static final Rule NOT_TRANSLATED = Rule.warning(
             "compose-not-translated",
-            "Compose has no equivalent, so the local server can behave differently",
+            "Compose has no equivalent, so a server or application can behave differently than in the cluster",
             "statefulstack");
     static final Rule NOT_RUN =
             Rule.warning("compose-not-run", "local servers touch no real store or cluster", "statefulstack");
@@ -18,6 +18,10 @@ public final class ComposeRules {
     static final String OVERRIDE = "if the server needs it, add an equivalent in compose.override.yaml";
     static final String DECLARE = "declare it with StatefulStack.of(name)";
     static final String DECLARE_OR_OVERRIDE = DECLARE + ", or add a service in compose.override.yaml";
+
+    private static final String OR_SET =
+            ", or set the variable yourself. For a server of this environment, call .uses(server)";
+    static final String SUPPLY = "save a Secret's value as secrets/NAMESPACE/NAME/KEY" + OR_SET;
 
     private ComposeRules() {}
 
@@ -29,6 +33,7 @@ public final class ComposeRules {
                     case OVERRIDE ->
                         "if the server needs it, give the test's environment a variant of the stack that works without it";
                     case DECLARE_OR_OVERRIDE -> DECLARE;
+                    case SUPPLY -> "pass a Secret's value with LocalServers.secret(name, key, value)" + OR_SET;
                     default -> finding.fix();
                 };
         return new Finding(finding.rule(), finding.path(), finding.position(), finding.what(), fix, finding.origin());

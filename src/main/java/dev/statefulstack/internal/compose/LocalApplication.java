@@ -60,9 +60,7 @@ public final class LocalApplication {
         variables.replaceAll((_, value) -> EnvFiles.withPaths(value, paths));
         if (!missing.isEmpty()) {
             findings.add(ComposeRules.notTranslated(
-                    pods.document(),
-                    "the application lacks " + String.join(", ", missing),
-                    "set these yourself when you start it. For a server of this environment, call .uses(server)"));
+                    pods.document(), "the application lacks " + String.join(", ", missing), ComposeRules.SUPPLY));
         }
         return new LocalApplication(variables, new Connections(stack.settings()));
     }

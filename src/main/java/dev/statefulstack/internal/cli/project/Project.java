@@ -282,7 +282,10 @@ public final class Project {
                                             .collect(Collectors.joining("\n    ")));
         }
         String name = names.iterator().next();
-        return Objects.requireNonNull(planned.get(name)).declared(name);
+        PlannedEnvironment only = Objects.requireNonNull(planned.get(name));
+        // It fails if a script emits several environments.
+        var _ = only.context();
+        return only.declared(name);
     }
 
     private Map<String, PlannedEnvironment> planned(List<String> environments) throws UserError, IOException {

@@ -58,6 +58,7 @@ public final class ComposeProject {
     private final List<Finding> findings = new ArrayList<>();
     private final List<Path> applicationFiles = new ArrayList<>();
     private final LocalSecrets secrets;
+    private final List<String> notes = new ArrayList<>();
     private final ComposeFile file;
     private final String name;
 
@@ -99,6 +100,9 @@ public final class ComposeProject {
                 secrets.values(),
                 directory.toAbsolutePath().normalize());
         findings.addAll(file.findings());
+        state.occupied()
+                .forEach(port -> notes.add("Port " + port
+                        + " is in use, so another one was chosen. docker compose ls lists earlier projects"));
         write(ProjectState.FILE, state.text());
         deleteStaleMounts();
         file.writeFiles(this::writeMounted);
@@ -210,6 +214,7 @@ public final class ComposeProject {
         for (String path : folder.list()) {
             if (!written.contains(path) && path.matches("[^/]+\\.(env|properties)") && isGenerated(path)) {
                 folder.delete(path);
+                notes.add("Deleted " + folder.path().resolve(path) + ", because its application is not selected");
             }
         }
     }
@@ -250,6 +255,7 @@ public final class ComposeProject {
                                 .collect(Collectors.joining(", "))));
         lines.addFirst("Wrote " + path());
         applicationFiles.forEach(base -> lines.add("Wrote " + base + ".env and " + base + ".properties"));
+        lines.addAll(notes);
         lines.add("Start the servers: docker compose --project-directory "
                 + ShellWords.quoteIfNeeded(folder.path().toString()) + " up --wait");
         return String.join("\n", lines) + "\n";

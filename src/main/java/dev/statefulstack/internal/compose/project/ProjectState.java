@@ -16,7 +16,9 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,6 +33,7 @@ final class ProjectState implements HostPorts {
 
     private final SortedMap<String, String> values = new TreeMap<>();
     private final Set<Integer> taken = new HashSet<>();
+    private final SortedSet<Integer> occupied = new TreeSet<>();
     private final boolean usesAnyPort;
 
     /** A new port is any that the system chooses, or else the first free one from the server's own on. */
@@ -100,12 +103,19 @@ final class ProjectState implements HostPorts {
                 if (taken.add(socket.getLocalPort())) {
                     return socket.getLocalPort();
                 }
-            } catch (IOException inUse) {
-                // The next one may be free.
+            } catch (IOException _) {
+                if (!taken.contains(port)) {
+                    occupied.add(port);
+                }
             }
         }
         throw new UnusableInputException(
                 "no port from " + preferred + " on is free on " + Forwarding.LOOPBACK + "\n  fix: set one in " + FILE);
+    }
+
+    /** Returns the ports that this run has skipped, because another program listens on them. */
+    SortedSet<Integer> occupied() {
+        return occupied;
     }
 
     String text() {

@@ -11,6 +11,8 @@ import dev.statefulstack.stack.StackProvider;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,7 +70,8 @@ public class ComposeCommandTest {
 
         assertThat(out.toString(StandardCharsets.UTF_8)
                         .replace(folder.toString(), "DIR")
-                        .replaceAll(":\\d+", ":PORT"))
+                        .replaceAll(":\\d+", ":PORT")
+                        .replaceAll("Port \\d+ is in use.*\n", ""))
                 .isEqualTo("""
                         Wrote DIR/compose.yaml
                           etcd  localhost:PORT
@@ -80,6 +83,36 @@ public class ComposeCommandTest {
                         "compose-secret-unknown",
                         folder.resolve("secrets/shop/api/token").toString())
                 .doesNotContain(Files.readString(folder.resolve("secrets/shop/api/token")));
+    }
+
+    @Test
+    void itNamesAPortThatIsInUseAndTheFilesThatItDeletes() throws IOException {
+        assertThat(compose(folder, "--environment=twins")).isZero();
+        int port =
+                Integer.parseInt(out.toString(StandardCharsets.UTF_8).replaceFirst("(?s).*localhost:(\\d+).*", "$1"));
+        Files.delete(folder.resolve("local.properties"));
+
+        try (var _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+            assertThat(compose(folder, "--environment=twins --application=web/orders"))
+                    .isZero();
+        }
+
+        assertThat(out.toString(StandardCharsets.UTF_8))
+                .contains("Port " + port + " is in use", "Deleted " + folder.resolve("shop.orders.env"));
+    }
+
+    @Test
+    void aScriptWithTwoEnvironmentsIsToldToSplitThem() throws IOException {
+        Path script = Files.writeString(folder.resolve("shop.jsh"), """
+                var etcd = StatefulStack.etcd("etcd");
+                emit(Environment.of("staging", etcd.namespace("staging")));
+                emit(Environment.of("production", etcd.namespace("production")));
+                """);
+        PrintStream printed = new PrintStream(err, true, StandardCharsets.UTF_8);
+
+        assertThat(Main.run(printed, printed, "compose", script.toString(), "--output=" + folder.resolve("compose")))
+                .isEqualTo(1);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("its own subdirectory");
     }
 
     @ParameterizedTest
