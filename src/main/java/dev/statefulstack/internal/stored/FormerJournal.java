@@ -83,6 +83,11 @@ public record FormerJournal(Document configMap) {
         return text.toString();
     }
 
+    /** Whether a step may have had one action less: PostgreSQL's major upgrade started the replicas together with the primary. */
+    public static boolean hadOneActionLess(String title) {
+        return title.matches("Start \\S+ without \\S+ The downtime ends\\.");
+    }
+
     /** Returns the workloads of its script, as {@link Document#toString} names them. */
     public Stream<String> workloads() {
         return value("workloads").lines();

@@ -166,6 +166,9 @@ final class JournalConversion {
         }
         Step next = steps.get(counts.size());
         Set<Integer> choices = new LinkedHashSet<>(List.of(next.actions().size()));
+        if (FormerJournal.hadOneActionLess(next.title())) {
+            choices.add(next.actions().size() - 1);
+        }
         if (dependsOnBytes(next)) {
             IntStream.rangeClosed(0, next.actions().size() + 2).forEach(choices::add);
         } else if (present.size() > signed.step()) {
