@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class ComposeMojo extends StacksMojoBase {
     /** Runs only the servers that these applications use: NAME or NAMESPACE/NAME, separated by commas. Default: all servers. */
     @Parameter(property = "statefulstack.application")
-    private List<@Nullable String> application;
+    private List<@Nullable String> applications;
 
     /** The project's directory. It keeps the passwords that the servers' volumes know, so mvn clean must not delete it. */
     @Parameter(property = "statefulstack.composeDirectory", defaultValue = "${project.basedir}/compose")
@@ -27,7 +27,7 @@ public final class ComposeMojo extends StacksMojoBase {
     @Override
     void run(Library library) throws MojoExecutionException, MojoFailureException {
         List<String> command = command("compose");
-        items("application", application, "orders").forEach(name -> command.add("--application=" + name));
+        items("applications", applications, "orders").forEach(name -> command.add("--application=" + name));
         command.add("--output=" + composeDirectory);
         GoalOutput.write(run(library, command), null, mavenVersion());
     }

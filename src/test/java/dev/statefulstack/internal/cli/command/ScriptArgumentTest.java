@@ -59,7 +59,7 @@ class ScriptArgumentTest {
                 + ".backup(Backup.toS3(\"s3://backups/a\", \"s3\")));";
         Files.writeString(folder.resolve("shop.jsh"), shop.formatted(kafka));
         Files.writeString(folder.resolve("new.jsh"), shop.formatted(kafka + ".topic(\"orders\", 3)"));
-        Files.writeString(folder.resolve("wrong.jsh"), "emit(" + kafka + ".memory(\"much\"));");
+        Files.writeString(folder.resolve("wrong.jsh"), "emit(" + kafka + ".topic(\"much too\", 1));");
     }
 
     static Stream<String> commands() {

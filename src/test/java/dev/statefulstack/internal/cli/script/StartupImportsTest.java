@@ -62,6 +62,8 @@ class StartupImportsTest {
 
         assertThat(PublicOptions.types())
                 .filteredOn(type -> words.contains(type.getSimpleName()))
+                // Scripts have no JUnit.
+                .filteredOn(type -> !type.getPackageName().endsWith(".junit"))
                 .hasSizeGreaterThan(40)
                 .allSatisfy(StartupImportsTest::assertImported);
     }
