@@ -25,6 +25,11 @@ public final class ComposeMojo extends StacksMojoBase {
     public ComposeMojo() {}
 
     @Override
+    boolean signsCertificates() {
+        return true;
+    }
+
+    @Override
     void run(Library library) throws MojoExecutionException, MojoFailureException {
         List<String> command = command("compose");
         items("application", application, "orders").forEach(name -> command.add("--application=" + name));
