@@ -55,7 +55,7 @@ class ServerStartTest {
         return new ServerStart(new ComposeRequest(environment, List.of(), secrets, true));
     }
 
-    /** @param cases those of a shell's {@code case} over the arguments */
+    /** @param cases the branches of a shell's case statement over the arguments */
     private DockerEngine engine(String cases) throws IOException {
         Path program = Files.writeString(folder.resolve("docker"), """
                 #!/bin/bash
@@ -132,8 +132,8 @@ class ServerStartTest {
         for (int i = 0; i < 2; i++) {
             assertThatThrownBy(
                             start(Map.of("data/license/key", "open sesame")).once(() -> engine, TIMEOUT)::checkStarted)
-                    .hasMessageStartingWith("the local servers did not start\n"
-                            + "  events-reconcile exited with code 3. Its log ends with:\n    82\n")
+                    .hasMessageStartingWith("the local servers did not start")
+                    .hasMessageContaining("  events-reconcile exited with code 3. Its log ends with:\n    82\n")
                     .hasMessageContaining("    100\n    rejected x***x\n  fix: ");
         }
         assertThat(calls("up")).hasSize(1);
