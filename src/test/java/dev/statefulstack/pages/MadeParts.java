@@ -415,7 +415,8 @@ final class MadeParts {
                             .getAttribute("default-value")
                             .replace("${project.build.directory}", "target")
                             .replace("${project.basedir}/", "");
-                    String key = property.substring(2, property.length() - 1);
+                    // Two goals may read one property into different parameters.
+                    String key = property.substring(2, property.length() - 1) + " " + name;
                     goals.computeIfAbsent(key, k -> new TreeSet<>()).add(text(mojo, "goal"));
                     rows.putIfAbsent(key, List.of(name, initial, cell(text(parameter, "description"))));
                 }
@@ -424,7 +425,7 @@ final class MadeParts {
         List<List<String>> table = new ArrayList<>();
         rows.forEach((key, row) -> table.add(List.of(
                 "`" + row.get(0) + "`",
-                "`" + key + "`",
+                "`" + key.substring(0, key.indexOf(' ')) + "`",
                 row.get(1).isEmpty() ? "" : "`" + row.get(1) + "`",
                 String.join(", ", goals.get(key)),
                 row.get(2))));
