@@ -6,7 +6,7 @@
 
   <groupId>dev.statefulstack</groupId>
   <artifactId>statefulstack</artifactId>
-  <version>0.4.0-SNAPSHOT</version>
+  <version>0.4.0</version>
   <packaging>jar</packaging>
 
   <name>statefulstack</name>

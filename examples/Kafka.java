@@ -1,5 +1,5 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
-//DEPS dev.statefulstack:statefulstack:0.4.0-SNAPSHOT
+//DEPS dev.statefulstack:statefulstack:0.4.0
 //JAVA 25+
 
 import static dev.statefulstack.script.Scripts.emit;

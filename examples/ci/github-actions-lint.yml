@@ -23,7 +23,7 @@ jobs:
           distribution: temurin
           java-version: 25
       - run: >-
-          mvn --batch-mode --no-transfer-progress dev.statefulstack:statefulstack:0.4.0-SNAPSHOT:lint
+          mvn --batch-mode --no-transfer-progress dev.statefulstack:statefulstack:0.4.0:lint
           -Dstatefulstack.files=k8s -Dstatefulstack.lint.format=sarif -Dstatefulstack.output=lint.sarif
       - uses: github/codeql-action/upload-sarif@1fc58d04a4d4374f921bdac573c3811c240f9c26 # v4.39.2
         if: ${{ !cancelled() }}

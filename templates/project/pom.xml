@@ -5,7 +5,7 @@
   <version>1.0.0</version>
 
   <properties>
-    <statefulstack.version>0.4.0-SNAPSHOT</statefulstack.version>
+    <statefulstack.version>0.4.0</statefulstack.version>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
