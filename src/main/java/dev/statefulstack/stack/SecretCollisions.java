@@ -71,32 +71,49 @@ final class SecretCollisions {
     }
 
     /**
-     * Finds servers of one name in two namespaces, whose Secrets have one name in their client's namespace. The client would send the
-     * password of one to the other.
-     *
-     * @param connections by the server's namespace and name
+     * Finds servers of one name in two namespaces, whose Secrets have one name in a client's namespace. The client would trust the wrong
+     * CA, or send the password of one server to the other.
      */
-    static List<Finding> ofNamesakes(StackBase<?> client, Map<String, Connection> connections) {
-        Map<List<String>, Connection> readers = new HashMap<>();
-        for (Map.Entry<String, Connection> each : connections.entrySet()) {
-            String name = each.getKey().substring(each.getKey().indexOf('/') + 1);
-            Connection connection = each.getValue();
-            for (Env.SecretKey key : connection.secretKeys()) {
-                Connection first = readers.putIfAbsent(List.of(name, key.secret()), connection);
-                // Without another name, the variables have their own error.
-                if (first != null && !first.server().equals(connection.server())) {
-                    return List.of(new Settings(client.options())
-                            .finding(
-                                    COLLISION,
-                                    client.options().setting(ApplicationOptions.USES),
-                                    "the servers " + first.view().namespace() + "/" + name + " and " + each.getKey()
-                                            + " both need the Secret " + key.secret() + " in the namespace "
-                                            + client.namespace(),
-                                    "rename one of the servers: the name in .uses changes only variables and paths"));
-                }
+    static final class Namesakes {
+        private record Key(String namespace, String serverName, String secret) {}
+
+        /** The namespace of the server that needed the Secret first. */
+        private final Map<Key, String> owners = new HashMap<>();
+
+        /** A server has its TLS Secret even if no application uses it. */
+        void addServer(StackBase<?> server) {
+            String secret = new Settings(server.options()).security().tlsSecret();
+            if (secret != null) {
+                owners.put(new Key(server.namespace(), server.name(), secret), server.namespace());
             }
         }
-        return List.of();
+
+        /** @param connections by the server's namespace and name */
+        List<Finding> addClient(StackBase<?> client, Map<String, Connection> connections) {
+            // Without another name, the variables have their own error.
+            if (connections.values().stream().map(Connection::server).distinct().count() < connections.size()) {
+                return List.of();
+            }
+            for (Map.Entry<String, Connection> each : connections.entrySet()) {
+                String name = each.getKey().substring(each.getKey().indexOf('/') + 1);
+                String namespace = each.getValue().view().namespace();
+                for (Env.SecretKey key : each.getValue().secretKeys()) {
+                    String first = owners.putIfAbsent(new Key(client.namespace(), name, key.secret()), namespace);
+                    if (first != null && !first.equals(namespace)) {
+                        return List.of(
+                                new Settings(client.options())
+                                        .finding(
+                                                COLLISION,
+                                                client.options().setting(ApplicationOptions.USES),
+                                                "the servers " + first + "/" + name + " and " + each.getKey()
+                                                        + " both need the Secret " + key.secret() + " in the namespace "
+                                                        + client.namespace(),
+                                                "rename one of the servers: the name in .uses changes only variables and paths"));
+                    }
+                }
+            }
+            return List.of();
+        }
     }
 
     static List<Finding> check(List<EnvironmentServices> environments) {

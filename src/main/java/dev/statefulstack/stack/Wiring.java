@@ -102,6 +102,8 @@ final class Wiring {
             }
         }
         servers.values().forEach(Wiring::complete);
+        SecretCollisions.Namesakes namesakes = new SecretCollisions.Namesakes();
+        servers.values().forEach(server -> namesakes.addServer(server.wired));
         List<AnyStack> all = new ArrayList<>(stacks.size());
         for (AnyStack stack : stacks) {
             List<Finding> found = findings.get(stack);
@@ -109,7 +111,7 @@ final class Wiring {
             if (found != null) {
                 StackBase<?> application = inWaveOfServers((StackBase<?>) stack);
                 Map<String, Connection> connections = connections(application);
-                found.addAll(SecretCollisions.ofNamesakes(application, connections));
+                found.addAll(namesakes.addClient(application, connections));
                 Connections.Resolved result = new Connections.Resolved(
                         List.copyOf(connections.values()), purposes(application, connections), found);
                 all.add(application.copy(application.options().orElse(ApplicationOptions.WIRING, result)));

@@ -102,15 +102,48 @@ class UsesAliasAndCustomTest {
                 .containsEntry("AUDIT_ADDRESS", "events.audit.svc.cluster.local:9096");
     }
 
+    static Stream<Arguments> secureNamesakes() {
+        KafkaStack audit = EVENTS.namespace("audit");
+        ApplicationStack billing = ApplicationTest.complete(StatefulStack.deployment("billing"));
+        return Stream.of(
+                arguments(
+                        Environment.only(
+                                EVENTS,
+                                audit,
+                                MAILER.namespace("web").uses(EVENTS).uses("audit", audit)),
+                        "audit/events and shop/events both need the Secret events-login-mailer in the namespace web"),
+                arguments(
+                        Environment.only(
+                                EVENTS,
+                                audit,
+                                MAILER.namespace("web").uses(EVENTS),
+                                billing.namespace("web").uses(audit)),
+                        "shop/events and audit/events both need the Secret events-tls in the namespace web"),
+                arguments(
+                        Environment.only(EVENTS, audit, MAILER.uses(audit)),
+                        "shop/events and audit/events both need the Secret events-tls in the namespace shop"));
+    }
+
+    @ParameterizedTest(name = "{1}")
+    @MethodSource
+    void secureNamesakes(Environment environment, String problem) {
+        assertThatExceptionOfType(InvalidStackException.class)
+                .isThrownBy(environment.secure()::yaml)
+                .withMessageContainingAll("secret-name-collides", problem);
+    }
+
     @Test
-    void secureNamesakesWouldShareTheirSecrets() {
+    void secureNamesakesMayHaveClientsInSeparateNamespaces() {
         KafkaStack audit = EVENTS.namespace("audit");
 
-        assertThatExceptionOfType(InvalidStackException.class)
-                .isThrownBy(() -> variables(MAILER.uses(EVENTS).uses("audit", audit), EVENTS, audit))
-                .withMessageContainingAll(
-                        "secret-name-collides",
-                        "audit/events and shop/events both need the Secret events-login-mailer");
+        assertThat(Environment.only(
+                                EVENTS,
+                                audit,
+                                MAILER.uses(EVENTS),
+                                MAILER.namespace("web").uses(audit))
+                        .secure()
+                        .yaml())
+                .contains("events.shop.svc", "events.audit.svc");
     }
 
     @Test
