@@ -44,6 +44,11 @@
       <artifactId>zookeeper</artifactId>
       <version>3.10.0</version>
     </dependency>
+    <!-- ZooKeeper's client needs it for TLS, but declares it as optional. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-transport-classes-epoll</artifactId>
+    </dependency>
     <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
