@@ -19,9 +19,12 @@ final class Failures {
     /** A lost node in the ring of a Cassandra survivor that has restarted. The empty nodes do not learn of it, and join. */
     private static final Pattern WITHOUT_GOSSIP = Pattern.compile("DN (\\S+) \\? ");
 
-    /** RabbitMQ and Elasticsearch block writes before one fails. A memory-mapped file that cannot grow faults. */
+    /**
+     * RabbitMQ and Elasticsearch block writes before one fails. A memory-mapped file that cannot grow faults. Valkey exits after a short
+     * write, without naming the error.
+     */
     private static final Pattern OUT_OF_SPACE =
-            Pattern.compile("(?i)no space left|disk resource limit alarm|flood.stage|unsafe memory access");
+            Pattern.compile("(?i)no space left|disk resource limit alarm|flood.stage|unsafe memory access|short write");
 
     /** Long enough for two empty members to form a cluster, if they were allowed to. */
     private static final Duration TIME_TO_GO_WRONG = Duration.ofSeconds(45);
