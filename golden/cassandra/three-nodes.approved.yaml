@@ -43,7 +43,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: cassandra-scripts-7fc7022340
+  name: cassandra-scripts-01fb2b3646
   namespace: production
   labels:
     app.kubernetes.io/instance: cassandra
@@ -59,8 +59,8 @@ metadata:
     statefulstack.dev/description: format=1 stack=cassandra system=cassandra namespace=production
 data:
   restart.sh: |
-    # After a write error, Cassandra stops gossip and CQL and keeps running. Restart it once the volume has room: the shutdown
-    # flushes the memtables, so the next start does not need the commit log, which a full volume can tear.
+    # After a write error, Cassandra stops gossip and CQL and keeps running. Restart it once the volume has room. After a
+    # flush of the memtables, the next start does not need the commit log, which a full volume can tear.
     errors=/var/log/cassandra/storage-errors.log
     torn=/var/lib/cassandra/write-error
     rm -f "$errors"
@@ -71,30 +71,45 @@ data:
       export JVM_EXTRA_OPTS
       printf -v JVM_EXTRA_OPTS %s "-Dcassandra.commitlog.ignorereplayerrors=true ${JVM_EXTRA_OPTS-}"
     fi
-    server=$BASHPID
-    while kill -0 "$server" 2>/dev/null && sleep 10; do
-      if [ -e "$torn" ] && is_up "$POD_IP"; then rm -f "$torn" || true; fi
-      grep -Eqs '^Stopping (gossiper|native transport)' "$errors" || continue
-      # An empty file usually fits on a full volume, and the pod may be replaced before there is room.
-      touch "$torn" || true
-      read -r blocks size < <(stat -f -c '%a %S' /var/lib/cassandra) || continue
-      # Four segments of the commit log.
-      if [ $((blocks * size >> 20)) -ge 128 ]; then
-        echo "The server stopped after a write error, and the volume has room: restarting"
-        # A shutdown that hangs skips its own flush.
-        timeout 120 nodetool flush || true
-        kill "$server"
-        break
-      fi
-    done &
-  start.sh: |
-    # Starts the server. A node with a new disk copies its data from the others, also if it had another disk before.
-    # The caller sets members (the datacenter's headless Service), new (the marker of a new disk) and system (the system keyspace).
-    [ -e "$system" ] || touch "$new"
 
     is_up() {
       timeout 3 bash -c ": >/dev/tcp/$1/9042" 2>/dev/null
     }
+
+    restart_after_write_error() {
+      while kill -0 "$server" 2>/dev/null && sleep 10; do
+        if [ -e "$torn" ] && is_up "$POD_IP"; then rm -f "$torn" || true; fi
+        grep -Eqs '^Stopping (gossiper|native transport)' "$errors" || continue
+        # An empty file usually fits on a full volume, and the pod may be replaced before there is room.
+        touch "$torn" || true
+        read -r blocks size < <(stat -f -c '%a %S' /var/lib/cassandra) || continue
+        # Four segments of the commit log.
+        [ $((blocks * size >> 20)) -ge 128 ] || continue
+        echo "The server stopped after a write error, and the volume has room: restarting"
+        # Writes wait forever for a commit log that has stopped, and so can the flush and the shutdown.
+        timeout 120 nodetool flush || echo "The flush has failed: the next start replays the commit log"
+        kill "$server"
+        sleep 60
+        kill -KILL "$server" 2>/dev/null
+        break
+      done
+    }
+
+    # supervise SERVER...: runs it as a child, because nothing inside a container can kill the first process.
+    supervise() {
+      "$@" &
+      server=$!
+      trap 'kill "$server" || true' TERM
+      restart_after_write_error &
+      # A signal ends a wait too.
+      while kill -0 "$server" 2>/dev/null; do wait "$server" || true; done
+      wait "$server"
+    }
+  start.sh: |
+    # Starts the server. A node with a new disk copies its data from the others, also if it had another disk before.
+    # The caller sets members (the datacenter's headless Service), new (the marker of a new disk) and system (the system keyspace).
+    # It sources restart.sh first, for is_up.
+    [ -e "$system" ] || touch "$new"
 
     pods() {
       getent ahosts "$members" | sed -n 's/ .*STREAM.*//p'
@@ -701,12 +716,12 @@ spec:
             export JVM_EXTRA_OPTS
             printf -v JVM_EXTRA_OPTS %s "-Djava.net.preferIPv4Stack=false ${JVM_EXTRA_OPTS-}"
           fi
+          . /etc/statefulstack/cassandra/restart.sh
           members=cassandra-headless.production.svc.cluster.local
           new=/var/lib/cassandra/new-disk
           system=/var/lib/cassandra/data/system
           . /etc/statefulstack/cassandra/start.sh
-          . /etc/statefulstack/cassandra/restart.sh
-          exec docker-entrypoint.sh cassandra -f
+          supervise docker-entrypoint.sh cassandra -f
         ports:
         - name: cql
           protocol: TCP
@@ -855,7 +870,7 @@ spec:
           name: cassandra-logging-3b05bd409a
       - name: scripts
         configMap:
-          name: cassandra-scripts-7fc7022340
+          name: cassandra-scripts-01fb2b3646
       - name: bootstrap-gate
         configMap:
           name: cassandra-gate

@@ -1,5 +1,5 @@
-# After a write error, Cassandra stops gossip and CQL and keeps running. Restart it once the volume has room: the shutdown
-# flushes the memtables, so the next start does not need the commit log, which a full volume can tear.
+# After a write error, Cassandra stops gossip and CQL and keeps running. Restart it once the volume has room. After a
+# flush of the memtables, the next start does not need the commit log, which a full volume can tear.
 errors=@{logs}/storage-errors.log
 torn=@{data}/write-error
 rm -f "$errors"
@@ -10,19 +10,37 @@ if [ -e "$torn" ]; then
   export JVM_EXTRA_OPTS
   printf -v JVM_EXTRA_OPTS %s "-Dcassandra.commitlog.ignorereplayerrors=true ${JVM_EXTRA_OPTS-}"
 fi
-server=$BASHPID
-while kill -0 "$server" 2>/dev/null && sleep 10; do
-  if [ -e "$torn" ] && is_up "$POD_IP"; then rm -f "$torn" || true; fi
-  grep -Eqs '^Stopping (gossiper|native transport)' "$errors" || continue
-  # An empty file usually fits on a full volume, and the pod may be replaced before there is room.
-  touch "$torn" || true
-  read -r blocks size < <(stat -f -c '%a %S' @{data}) || continue
-  # Four segments of the commit log.
-  if [ $((blocks * size >> 20)) -ge 128 ]; then
+
+is_up() {
+  timeout 3 bash -c ": >/dev/tcp/$1/9042" 2>/dev/null
+}
+
+restart_after_write_error() {
+  while kill -0 "$server" 2>/dev/null && sleep 10; do
+    if [ -e "$torn" ] && is_up "$POD_IP"; then rm -f "$torn" || true; fi
+    grep -Eqs '^Stopping (gossiper|native transport)' "$errors" || continue
+    # An empty file usually fits on a full volume, and the pod may be replaced before there is room.
+    touch "$torn" || true
+    read -r blocks size < <(stat -f -c '%a %S' @{data}) || continue
+    # Four segments of the commit log.
+    [ $((blocks * size >> 20)) -ge 128 ] || continue
     echo "The server stopped after a write error, and the volume has room: restarting"
-    # A shutdown that hangs skips its own flush.
-    timeout 120 nodetool flush || true
+    # Writes wait forever for a commit log that has stopped, and so can the flush and the shutdown.
+    timeout 120 nodetool flush || echo "The flush has failed: the next start replays the commit log"
     kill "$server"
+    sleep 60
+    kill -KILL "$server" 2>/dev/null
     break
-  fi
-done &
+  done
+}
+
+# supervise SERVER...: runs it as a child, because nothing inside a container can kill the first process.
+supervise() {
+  "$@" &
+  server=$!
+  trap 'kill "$server" || true' TERM
+  restart_after_write_error &
+  # A signal ends a wait too.
+  while kill -0 "$server" 2>/dev/null; do wait "$server" || true; done
+  wait "$server"
+}

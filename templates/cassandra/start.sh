@@ -1,10 +1,7 @@
 # Starts the server. A node with a new disk copies its data from the others, also if it had another disk before.
 # The caller sets members (the datacenter's headless Service), new (the marker of a new disk) and system (the system keyspace).
+# It sources restart.sh first, for is_up.
 [ -e "$system" ] || touch "$new"
-
-is_up() {
-  timeout 3 bash -c ": >/dev/tcp/$1/9042" 2>/dev/null
-}
 
 pods() {
   getent ahosts "$members" | sed -n 's/ .*STREAM.*//p'

@@ -247,9 +247,10 @@ public final class Scenario extends Workspace {
                 + "\")].containerID}'");
     }
 
+    /** To the first process, and to a JVM that is its child, as Cassandra's is. */
     private void signal(String signal, String container) {
-        type("kill -" + signal + " $(cat /run/node-?/containerd/*/k8s.io/" + container.replace("containerd://", "")
-                + "/init.pid)");
+        type("first=$(cat /run/node-?/containerd/*/k8s.io/" + container.replace("containerd://", "") + "/init.pid)\n"
+                + "kill -" + signal + " $first $(pgrep -P $first -x java)");
     }
 
     /** Runs the action while all nodes are cordoned. */

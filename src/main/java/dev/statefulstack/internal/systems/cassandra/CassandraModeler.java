@@ -219,14 +219,14 @@ public final class CassandraModeler {
     private Container.Command start(RingLayout.Center center) {
         String script =
                 Template.load("cassandra/ipv6.sh").fill() + security.script() + CassandraBackup.restoreScript(settings);
+        script += ". " + SCRIPTS + "/" + RESTART + "\n";
         if (!"false".equals(config(settings).get("auto_bootstrap"))) {
             String members = settings.dns().service(Identity.headless(center.objectName()));
             // plan would report a moved data directory if the command no longer named these paths.
             script += "members=" + members + "\nnew=" + NEW_DISK + "\nsystem=" + CassandraDistribution.DATA
                     + "/data/system\n. " + SCRIPTS + "/" + START + "\n";
         }
-        script += ". " + SCRIPTS + "/" + RESTART + "\n";
-        script += "exec docker-entrypoint.sh cassandra -f\n";
+        script += "supervise docker-entrypoint.sh cassandra -f\n";
         return new Container.Command(List.of("bash", "-ec", script), List.of());
     }
 

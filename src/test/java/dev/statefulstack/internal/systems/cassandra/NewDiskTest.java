@@ -210,6 +210,16 @@ class NewDiskTest {
         assertThat(start(scene)).contains("options -XX:").doesNotContain("ignorereplayerrors");
     }
 
+    @Test
+    void aShutdownThatHangsAfterAWriteErrorIsKilled() throws IOException {
+        Files.createDirectories(folder.resolve("disk/data/system"));
+        variables.put("HANGS", "yes");
+        assertThat(start(new Scene("cassandra-0", List.of(), List.of("10.0.0.9"), ring(), "")))
+                .containsSubsequence("the volume has room: restarting", "The flush has failed", "draining")
+                .doesNotContain("still hangs");
+        assertThat(folder.resolve("disk/write-error")).exists();
+    }
+
     private static String ring(String... nodes) {
         StringBuilder ring = new StringBuilder("Datacenter: dc1\n===============\nStatus=Up/Down\n");
         for (String node : nodes) {
@@ -242,13 +252,23 @@ class NewDiskTest {
                 "nodetool",
                 "cat \"$FOLDER/$1\" 2>/dev/null || { echo \"nodetool $1\"; [ \"$1\" != \"$FAILS\" ]; }");
         program(programs, "getent", "cat \"$FOLDER/addresses\"");
-        program(programs, "sleep", "[ \"$1\" != 5 ] || echo >>\"$FOLDER/slept\"; exec /bin/sleep 0.1");
+        program(programs, "sleep", """
+                [ "$1" != 5 ] || echo >>"$FOLDER/slept"
+                for _ in {1..200}; do [ "$1" != 60 ] || [ -e "$FOLDER/draining" ] || /bin/sleep 0.05; done
+                exec /bin/sleep 0.1
+                """);
         program(programs, "timeout", "host=${4#*/dev/tcp/}; grep -qxF \"${host%/9042}\" \"$FOLDER/up\"");
         // Up after the script has looked, which it does between two pauses of five seconds.
         program(programs, "docker-entrypoint.sh", """
                 trap 'echo stopped; echo "$POD_IP" >>"$FOLDER/up"; exit' TERM
                 echo "seeds $CASSANDRA_SEEDS"
                 echo "options $JVM_EXTRA_OPTS"
+                if [ -n "$HANGS" ]; then
+                  trap 'echo draining; touch "$FOLDER/draining"' TERM
+                  echo 'Stopping gossiper' >"$FOLDER/storage-errors.log"
+                  for _ in {1..400}; do /bin/sleep 0.05; done
+                  echo 'still hangs'
+                fi
                 while [ -e "$FOLDER/disk/new-disk" ] && [ "$(cat "$FOLDER/slept" 2>/dev/null | wc -l)" -lt 2 ]; do
                   /bin/sleep 0.05
                 done
@@ -264,6 +284,7 @@ class NewDiskTest {
                     Files.writeString(
                             programs.resolve(file.getKey()),
                             file.getValue()
+                                    .replace(CassandraDistribution.LOGS, folder.toString())
                                     .replace(
                                             CassandraDistribution.DATA,
                                             folder.resolve("disk").toString()));
