@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ObjectNode;
 
 /** How {@code apply} and rotations replace pods. At first, the member with the ordinal 1 leads. */
+@Tag("exhaustive")
 class RolloutTest {
     private static final PostgreSqlStack DB = StatefulStack.postgresql("db").namespace("shop");
     private static final CassandraStack RACKS =

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.statefulstack.internal.ops.cluster.Kube;
 import dev.statefulstack.sweep.SimulatedCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("exhaustive")
 class PassphraseStatusTest {
     private final SimulatedCluster shop = Shop.running(SHOP);
 

@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("exhaustive")
 class StatusTest {
     private static final Kube.Result FORBIDDEN = new Kube.Result(1, "", "Error from server (Forbidden): no");
 
@@ -215,7 +216,6 @@ class StatusTest {
     /** A StatefulSet's status can be older than the list of pods. */
     @ParameterizedTest(name = "{0}")
     @MethodSource("troubles")
-    @Tag("exhaustive")
     void askingBeforeThePodsAreKnownShowsTheSame(
             String what, UnaryOperator<SimulatedCluster> change, String[] printed) {
         troubleFailsTheExitCode(what, each -> change.apply(settled(each)), printed);

@@ -14,12 +14,14 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The pull request comment prints an identical change once, and fits GitHub's limit whatever the plans are. */
+@Tag("exhaustive")
 class CommentSizeTest {
     private static final String SHORTENED = "**This comment is shortened";
 

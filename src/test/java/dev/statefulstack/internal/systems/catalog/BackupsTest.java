@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Systems against backups. Kafka has none, which {@code BackupOptionsTest} covers. */
 @ParameterizedClass
 @MethodSource("systems")
+@Tag("exhaustive")
 class BackupsTest {
     private static final Backup STORE = Backup.toS3("s3://backups/eu1", "s3-keys");
     private static final BackupSource SOURCE = STORE.of("shop", "old").at("2026-12-26T07:44:13Z");

@@ -49,6 +49,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Systems against capabilities: each system passes each test, or has a reason in {@link #EXCEPTIONS}. */
 @ParameterizedClass
 @MethodSource("systems")
+@Tag("exhaustive")
 class CapabilitiesTest {
     private static final Map<String, String> EXCEPTIONS = Map.of(
             "kafka: switchover", "each partition has its own leader, and the KRaft leader moves only when it stops",
@@ -205,7 +206,6 @@ class CapabilitiesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @Tag("exhaustive")
     void planAcceptsOnePhaseAtATimeAndNoReturnFromTheLast(boolean hasTls) {
         List<ServerBase<?>> states = states(hasTls);
         for (int from = 0; from < states.size(); from++) {
