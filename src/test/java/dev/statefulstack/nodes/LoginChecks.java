@@ -37,7 +37,10 @@ final class LoginChecks {
                         row.next();
                         return "JDBC as " + row.getString(1);
                     } catch (java.sql.SQLException e) {
-                        if (tries == 0 || e.getMessage().contains("PKIX")) {
+                        if (e.getMessage().contains("PKIX")) {
+                            return "untrusted certificate";
+                        }
+                        if (tries == 0) {
                             return e.getMessage();
                         }
                         Thread.sleep(500);
@@ -59,7 +62,7 @@ final class LoginChecks {
                             "psql -c 'TABLE pg_authid'",
                             "permission denied",
                             JDBC,
-                            "JDBC as orders, SSL error: PKIX"),
+                            "JDBC as orders, untrusted certificate"),
             "kafka",
                     new Typed(
                             "kafka-topics.sh --describe --topic orders",
